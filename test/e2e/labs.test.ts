@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { appendFile, readFile } from "node:fs/promises";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { labTable } from "../../labs/lab-table.ts";
 import { eventually, repositoryRoot, startStormLab } from "../kit/index.ts";
@@ -64,6 +64,22 @@ describe("storm-lab lab", () => {
     const report = JSON.parse(await lab.run(["lab", "report", "-o", "json"])) as { steps: { done: boolean }[] };
     assert.equal(report.steps.length, 6);
     assert.ok(report.steps.every(({ done }) => !done));
+  });
+
+  it("takes the student's scheduler off the cluster at a reset, and applies no other edit of cluster.yaml", async () => {
+    await using lab = await clusterHome();
+    const file = lab.directory.join("cluster.yaml");
+    await writeFile(file, "name: classroom\npace: classroom\nzookeeper:\n  servers: 1\n");
+    await lab.up();
+    await lab.run(["lab", "start", "17"]);
+    await lab.run(["up", "--scheduler", "lab-17-scheduler/scheduler.ts"]);
+    await writeFile(file, (await readFile(file, "utf8")).replace("servers: 1", "servers: 3"));
+    const others = async () => (await lab.processes()).filter(({ role }) => role !== "nimbus").map(({ pid }) => pid);
+    const before = await others();
+    assert.match(await lab.run(["lab", "reset", "lab"]), /nimbus uses Storm's scheduler again/);
+    assert.deepEqual(await others(), before);
+    assert.match(await lab.run(["remoteconfvalue", "storm.scheduler"]), /DefaultScheduler/);
+    assert.match(await readFile(file, "utf8"), /servers: 3.*DefaultScheduler/s);
   });
 
   it("refuses Java for a lab without it, and on a machine without it", async () => {

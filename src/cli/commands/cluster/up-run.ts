@@ -1,5 +1,6 @@
 /** Does the work of `storm-lab up`. */
 import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import {
   type ClusterFile,
@@ -29,26 +30,31 @@ import type { CommandContext, CommandInput } from "../../command.ts";
 import { badOption } from "../option-values.ts";
 import { installedPrometheus } from "../prometheus.ts";
 import { commandSay } from "../texts.ts";
-import { fileAt, fileToChange, withSource } from "./cluster-file.ts";
+import { fileAt, fileToChange, runningFile, withSource } from "./cluster-file.ts";
 import { confirm, needsYes, notAgreed } from "./confirm.ts";
 import { hintFor, namedCluster, openPlace } from "./place.ts";
 import { requireFitHosts } from "./preflight.ts";
 import { StepLines, showPlan } from "./steps.ts";
 
 const schedulerKey = ["storm", "storm.scheduler"];
+const defaultScheduler = "org.apache.storm.scheduler.DefaultScheduler";
 
 export async function runUp(context: CommandContext, input: CommandInput): Promise<void> {
   const place = openPlace(context, "up");
-  const name = await bringUp(context, place, input);
+  const { name, file } = await wantedCluster(place, input);
+  await withClusterLock(place, name, () => converge(context, place, name, file, input));
   const shown = context.globals.output === "text" && input.options.dryRun !== true;
   if (shown) context.stdout.write(await nextCommands(context, place, name));
 }
 
-/** Changes the cluster as the options of `up` say, and returns its name. */
-export async function bringUp(context: CommandContext, place: Place, input: CommandInput): Promise<string> {
-  const { name, file } = await wantedCluster(place, input);
-  await withClusterLock(place, name, () => converge(context, place, name, file, input));
-  return name;
+/** Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`. */
+export function useDefaultScheduler(context: CommandContext, place: Place, name: string): Promise<void> {
+  const edited = ({ text }: ClusterFile) => editClusterFile(text, schedulerKey, defaultScheduler);
+  return withClusterLock(place, name, async () => {
+    const [running, own] = [await runningFile(place, name), await fileToChange(place, name)];
+    await converge(context, place, name, { ...running, text: edited(running) }, { args: {}, options: {}, rest: [] });
+    if (own.source !== null) await writeFile(own.source, edited(own));
+  });
 }
 
 export async function nextCommands(context: CommandContext, place: Place, name: string): Promise<string> {
@@ -166,7 +172,7 @@ async function fileMeant(place: Place, named: string | null, path: string | null
 
 /** Throws SL-USAGE. */
 function schedulerMeant(word: string): string {
-  if (word === "default") return "org.apache.storm.scheduler.DefaultScheduler";
+  if (word === "default") return defaultScheduler;
   if (schedulerFileOf({ "storm.scheduler": word }) !== null) return resolve(word);
   throw badOption("--scheduler", word, { en: "a .ts or .js file, or default", zh: " .ts 或 .js 文件，或 default" });
 }

@@ -181,8 +181,7 @@ function removeScheduler(desk: Desk, session: LabSession, folder: string): Promi
   return onCluster(desk, session, false, async ({ place, layout, name }) => {
     const folders = [folder, (await desk.runtime.fs.realPath(folder)) ?? ""];
     if (!folders.some((each) => hasSchedulerIn(layout.spec.storm, each))) return false;
-    const { bringUp } = await import("../cluster/up-run.ts");
-    await bringUp(muted(desk), place, { args: {}, options: { cluster: name, scheduler: "default" }, rest: [] });
+    await (await import("../cluster/up-run.ts")).useDefaultScheduler(muted(desk), place, name);
     return true;
   });
 }
