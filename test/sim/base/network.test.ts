@@ -111,6 +111,27 @@ describe("power off", () => {
       { code: "SL-SIM-HOST" },
     );
   });
+
+  it("is noticed by a link that was full before, and the link reaches the next process", async () => {
+    const world = new SimulatedWorld({ seed: 1, profile: { links: { highWaterMark: 4 } } });
+    const address = `tcp://a:${port}`;
+    let received = 0;
+    const listen = (isPaused: boolean) => {
+      const { links } = world.start({ host: "a" }).runtime;
+      const bound = links.pull(address, () => received++).then((link) => (isPaused ? link.pause() : undefined));
+      return world.finish(bound, { what: "the link to listen" });
+    };
+    await listen(true);
+    const link = world.start({ host: "b" }).runtime.links.push(address);
+    void (async () => {
+      for (let frame = 0; frame < 20; frame++) await link.send(bytesOf("tuple"));
+    })();
+    await world.run({ forMs: 1000 });
+    world.powerOff("a");
+    world.powerOn("a");
+    await listen(false);
+    await world.until(() => received === 16, { what: "all frames but those in the lost window" });
+  });
 });
 
 describe("a lossy network", () => {

@@ -84,6 +84,7 @@ export class SimulatedPullLink implements PullLink, PortOwner, Holding {
     this.#closed = true;
     this.#inbox.clear();
     this.#unbind();
+    for (const pusher of this.#pushers) pusher.probeIfStuck();
     if (!tellsPushers) return;
     const { network } = this.#kernel;
     for (const pusher of this.#pushers) {

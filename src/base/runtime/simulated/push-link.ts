@@ -102,6 +102,21 @@ export class SimulatedPushLink implements PushLink, Holding {
     this.#dialLater();
   }
 
+  /** The word that a puller has gone may be lost. TCP asks again while its window is full, and so hears of it (RFC 9293, 3.8.6.1). */
+  probeIfStuck(): void {
+    const puller = this.#puller;
+    if (this.#queue.size === 0 || puller?.closed !== true || this.#isProbing) return;
+    const { scheduler, network } = this.#kernel;
+    this.#isProbing = true;
+    scheduler.at(scheduler.nowUs + probeEveryUs, () => {
+      this.#isProbing = false;
+      if (!this.process.alive) return;
+      const [here, there] = [this.process.host, puller.process.host];
+      if (network.passes(here, there) && network.passes(there, here)) this.disconnected(puller);
+      this.probeIfStuck();
+    });
+  }
+
   /** What is on the way goes on. */
   #leavePuller(): void {
     this.#flow = null;
@@ -121,26 +136,13 @@ export class SimulatedPushLink implements PushLink, Holding {
       this.#unreadBytes += frame.length;
       flow.send(frame, this.process.nowUs);
     }
-    if (this.#queue.size > 0 && this.#puller?.closed === true && !this.#isProbing) this.#probeLater(this.#puller);
+    this.probeIfStuck();
     const waiting = this.#waiting;
     if (waiting !== null && !this.#queue.full) {
       this.#waiting = null;
       this.process.dispatch(waiting);
     }
     this.#tellIfEmpty();
-  }
-
-  /** The word that a puller has gone may be lost. TCP asks again while its window is full, and so hears of it (RFC 9293, 3.8.6.1). */
-  #probeLater(puller: SimulatedPullLink): void {
-    const { scheduler, network } = this.#kernel;
-    this.#isProbing = true;
-    scheduler.at(scheduler.nowUs + probeEveryUs, () => {
-      this.#isProbing = false;
-      if (puller !== this.#puller || !this.process.alive) return;
-      const [here, there] = [this.process.host, puller.process.host];
-      if (network.passes(here, there) && network.passes(there, here)) this.disconnected(puller);
-      else this.#probeLater(puller);
-    });
   }
 
   #tellIfEmpty(): void {
