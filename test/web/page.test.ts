@@ -3,8 +3,9 @@
  * others have written.
  */
 import assert from "node:assert/strict";
+import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
-import { describe, it } from "node:test";
+import { after, before, describe, it } from "node:test";
 import { type ClusterHome, clusterHome } from "../e2e/cluster-processes.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
@@ -12,12 +13,8 @@ import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
 
-async function withSteady(lab: ClusterHome): Promise<string> {
-  await lab.up();
-  const words = ["--folder", lab.directory.path, "--sentences", "1000000", "--rate", "200"];
-  await lab.run(["submit", steady, ...words]);
-  return (await lab.run(["open", "--print"])).trim();
-}
+/** Drawing moving tuples without a graphics card takes much of a core. One test watches them. */
+const still = { reducedMotion: "reduce" } as const;
 
 /** Returns a function that checks that the page was not loaded again since. */
 async function mark(page: Page): Promise<() => Promise<void>> {
@@ -27,9 +24,25 @@ async function mark(page: Page): Promise<() => Promise<void>> {
 }
 
 describe("the page", { skip: webSkipped }, () => {
+  let lab: ClusterHome;
+  let url = "";
+  before(async () => {
+    lab = await clusterHome();
+    await lab.up();
+    url = (await lab.run(["open", "--print"])).trim();
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  /** Submits the word count, unless an earlier test has left it running. */
+  async function runSteady(): Promise<void> {
+    if (/recorded-word-count +ACTIVE/.test(await lab.run(["list"]))) return;
+    await lab.until(["list"], /^(?![^]*recorded-word-count)/);
+    const folder = await mkdtemp(lab.directory.join("records-"));
+    await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "200"]);
+  }
+
   it("shows the cluster, and a killed worker dead and back, without a reload", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByText("3 / 8").waitFor();
@@ -57,8 +70,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("draws tuples on their way, and goes from the graph to a component", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
@@ -83,10 +95,9 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("follows a tuple from the spout to its ack", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
+    const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.getByRole("button", { name: "Start" }).click();
     const done = page.locator(".followed li", { hasText: "Acked" }).first();
@@ -101,8 +112,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("speaks Chinese, is dark, is large, fits a phone, and remembers", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("button", { name: "中文" }).click();
@@ -125,8 +135,7 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("shows logs, follows their end, and finds words in them", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("link", { name: "Logs" }).click();
@@ -145,14 +154,13 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("shows ZooKeeper's tree, and each watch that fires", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("link", { name: "ZooKeeper" }).click();
     await page.getByRole("link", { name: "storm", exact: true }).click();
     await page.getByRole("link", { name: "storms", exact: true }).click();
-    await page.getByRole("link", { name: /^recorded-word-count-1-/ }).click();
+    await page.getByRole("link", { name: /^recorded-word-count-\d+-/ }).click();
     await page.locator("pre", { hasText: '"num_workers": 3' }).waitFor();
     await screenshot(page, "zookeeper");
     await assertAccessible(page);
@@ -164,27 +172,10 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByText("There is no such node.").waitFor();
   });
 
-  it("calls functions", async () => {
-    await using lab = await clusterHome();
-    await lab.up();
-    await lab.run(["submit", join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts"), "exclamation-drpc"]);
-    const url = (await lab.run(["open", "--print"])).trim();
-    await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
-    await page.getByRole("link", { name: "DRPC", exact: true }).click();
-    await page.getByLabel("Function").fill("exclamation");
-    await page.getByLabel("Arguments").fill("<b>hello</b>");
-    await page.getByRole("button", { name: "Call" }).click();
-    await page.getByText("<b>hello</b>!").waitFor();
-    await screenshot(page, "drpc");
-    await assertAccessible(page);
-  });
-
   it("kills a topology after it was asked twice", async () => {
-    await using lab = await clusterHome();
-    const url = await withSteady(lab);
+    await runSteady();
     await using browser = await TestBrowser.launch();
-    const page = await browser.open(url);
+    const page = await browser.open(url, still);
     await page.locator("td a", { hasText: "recorded-word-count" }).click();
     await page.getByRole("button", { name: "Kill" }).click();
     await page.getByRole("button", { name: "Leave it" }).click();
@@ -197,13 +188,23 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByText("No topology runs.").waitFor();
   });
 
-  it("runs nothing that comes from a cluster", async () => {
-    await using lab = await clusterHome();
-    await lab.up();
-    await lab.run(["submit", hostile]);
-    const url = (await lab.run(["open", "--print"])).trim();
+  it("calls functions", async () => {
+    await lab.run(["submit", join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts"), "exclamation-drpc"]);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
+    await page.getByRole("link", { name: "DRPC", exact: true }).click();
+    await page.getByLabel("Function").fill("exclamation");
+    await page.getByLabel("Arguments").fill("<b>hello</b>");
+    await page.getByRole("button", { name: "Call" }).click();
+    await page.getByText("<b>hello</b>!").waitFor();
+    await screenshot(page, "drpc");
+    await assertAccessible(page);
+  });
+
+  it("runs nothing that comes from a cluster", async () => {
+    await lab.run(["submit", hostile]);
+    await using browser = await TestBrowser.launch();
+    const page = await browser.open(url, still);
     const trouble = page.locator(".troubles li", { hasText: "failed on" }).filter({ hasText: "<script>hacked" });
     await trouble.first().waitFor();
     await page.locator("td a", { hasText: "hostile" }).click();
