@@ -7,7 +7,7 @@ export interface Check {
   readonly args: readonly string[];
 }
 
-/** This compiler is written in Go and takes a quarter of the time. ESLint still needs the older one. */
+/** This compiler is written in Go and takes a quarter of the time. The tidy tests read sources with the older one. */
 const compiler = packageFile("typescript-7/bin/tsc");
 const types = ["--noEmit", "--incremental", "--tsBuildInfoFile", "node_modules/.cache/types.json", "-p", "."];
 const typedFolders = ["src", "provision", "labs", "test", "bench", "scripts"];
@@ -16,10 +16,8 @@ export const checks: readonly Check[] = [
   { name: "types (tsc)", args: [compiler, ...types] },
   { name: "types of the page (tsc)", args: [compiler, "--noEmit", "-p", "src/page"] },
   { name: "format and lint (biome)", args: [packageFile("@biomejs/biome/bin/biome"), "check", "--error-on-warnings"] },
-  {
-    name: "promises (eslint)",
-    args: [packageFile("eslint/bin/eslint.js"), "--no-error-on-unmatched-pattern", ...typedFolders],
-  },
+  // Only the rules that need types are on. Biome has the others.
+  { name: "promises (oxlint)", args: [packageFile("oxlint/bin/oxlint"), "--type-aware", ...typedFolders] },
 ];
 
 function packageFile(path: string): string {

@@ -8,7 +8,6 @@ const mayExportDefault = [
   /^(labs|bench)\/.*topology[^/]*\.ts$/,
   /^labs\/exactly-once\/(starter|solution)\/(most|least|once)\.ts$/,
   /^test\/.*topolog[^/]*\.(ts|mjs)$/,
-  /^eslint\.config\.mjs$/,
   /^scripts\/event-reporter\.ts$/,
   /\.d\.ts$/,
 ];
