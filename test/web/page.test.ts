@@ -36,9 +36,9 @@ describe("the page", { skip: webSkipped }, () => {
   /** Submits the word count, unless an earlier test has left it running. */
   async function runSteady(): Promise<void> {
     if (/recorded-word-count +ACTIVE/.test(await lab.run(["list"]))) return;
-    await lab.until(["list"], /^(?![^]*recorded-word-count)/);
+    await lab.until(["list"], /^(?!.*recorded-word-count)/s);
     const folder = await mkdtemp(lab.directory.join("records-"));
-    await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "200"]);
+    await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "50"]);
   }
 
   it("shows the cluster, and a killed worker dead and back, without a reload", async () => {
