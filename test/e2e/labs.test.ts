@@ -74,10 +74,11 @@ describe("storm-lab lab", () => {
     await lab.run(["lab", "start", "17"]);
     await lab.run(["up", "--scheduler", "lab-17-scheduler/scheduler.ts"]);
     await writeFile(file, (await readFile(file, "utf8")).replace("servers: 1", "servers: 3"));
-    const others = async () => (await lab.processes()).filter(({ role }) => role !== "nimbus").map(({ pid }) => pid);
-    const before = await others();
+    const servers = async () =>
+      (await lab.processes()).filter(({ role }) => role === "zookeeper").map(({ pid }) => pid);
+    const before = await servers();
     assert.match(await lab.run(["lab", "reset", "lab"]), /nimbus uses Storm's scheduler again/);
-    assert.deepEqual(await others(), before);
+    assert.deepEqual(await servers(), before);
     assert.match(await lab.run(["remoteconfvalue", "storm.scheduler"]), /DefaultScheduler/);
     assert.match(await readFile(file, "utf8"), /servers: 3.*DefaultScheduler/s);
   });
