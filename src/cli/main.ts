@@ -49,7 +49,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       hint,
       openRuntime,
     };
-    // Who types `--` means it so.
+    // With `--`, the user has said which words are for the topology.
     if (!words.includes("--"))
       for (const [short = "", long = ""] of shortOptionsIn(invocation))
         warn(context, commandSay(context)("shortOption", { short, long }));
@@ -69,7 +69,7 @@ function showError(error: unknown): number {
 
 function hint(text: string, cluster?: string): string {
   const commands = withSamePlace(text, cluster === undefined ? given : { cluster }, commandTable);
-  // Who starts storm-lab by npx has no command storm-lab.
+  // A user who starts storm-lab by npx has no command storm-lab.
   return process.env.npm_command === "exec"
     ? commands.replaceAll(/(?<![\w/.-])storm-lab (?=[a-z])/g, "npx storm-lab ")
     : commands;

@@ -78,7 +78,7 @@ export class SimulatedHost {
     else this.ports.set(port, rest);
   }
 
-  /** Who answers at this port for something sent to `address` (the loopback's or the host's own). */
+  /** Returns the owner of this port at `address` (the loopback's or the host's own). */
   ownerOf(port: number, address: string): PortOwner | undefined {
     return this.ports.get(port)?.find((owner) => owner.boundAddress === null || owner.boundAddress === address);
   }
