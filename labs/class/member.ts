@@ -3,7 +3,15 @@
  * student's own file, so nothing is lost when nobody answers.
  */
 import { createHash } from "node:crypto";
-import { exitCodes, FsError, isRecord, type RequestLink, type Runtime, StormLabError } from "../../src/base/index.ts";
+import {
+  exitCodes,
+  FsError,
+  isRecord,
+  type RequestLink,
+  type Runtime,
+  StormLabError,
+  shellWord,
+} from "../../src/base/index.ts";
 import { LineFile } from "../engine/index.ts";
 import { newId } from "./class-book.ts";
 import type { Meeting } from "./join-word.ts";
@@ -311,13 +319,19 @@ function refusedError(why: Refusal, name: string): StormLabError {
       unreadable: { en: "your teacher has another version", zh: "老师用的是另一个版本" },
     }[why],
     hint: {
-      name: "storm-lab class join WORD --name ANOTHER",
+      name: {
+        en: `join again with another name: add --name ${shellWord(`${name}2`)}`,
+        zh: `换个名字再加入：加上 --name ${shellWord(`${name}2`)}`,
+      },
       full: { en: "ask your teacher to remove a row from the board", zh: "请老师从看板上移除一条记录" },
       address: {
         en: "ask your teacher to start the class again with   storm-lab class serve --per-address 120",
         zh: "请老师重新运行   storm-lab class serve --per-address 120",
       },
-      unknown: "storm-lab class join WORD",
+      unknown: {
+        en: "join again with the word on the teacher's screen: storm-lab class join WORD",
+        zh: "用老师屏幕上的口令重新加入：storm-lab class join 口令",
+      },
       unreadable: { en: "install the version that your teacher has", zh: "安装和老师相同的版本" },
     }[why],
     exitCode: exitCodes.refused,

@@ -6,7 +6,10 @@ import type { EditAct } from "./lab.ts";
 export function edited(text: string, { edit: name, from, to }: EditAct): string {
   const parts = text.split(from);
   if (parts.length === 2) return parts.join(to);
-  throw actFailed(["edit", name], [`${JSON.stringify(from)} stands there ${parts.length - 1} times`]);
+  throw actFailed(
+    ["edit", name],
+    [`${JSON.stringify(from)} is in the file ${parts.length - 1} times, but must be there once`],
+  );
 }
 
 export function actFailed(words: readonly string[], lines: readonly string[]): StormLabError {
@@ -14,7 +17,7 @@ export function actFailed(words: readonly string[], lines: readonly string[]): S
     code: "SL-LAB-VERIFY",
     what: `${words.join(" ")} did not do what the lab's author says it does`,
     why: lines.join(" · ") || "it said nothing",
-    hint: "correct the lab's proof, or the files that it uses",
+    hint: "correct this action in the lab's definition (the step's proof), or the files that it uses",
     exitCode: exitCodes.labNotMet,
   });
 }

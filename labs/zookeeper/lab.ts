@@ -91,7 +91,7 @@ export const zooKeeperByHand: FolderLab = {
       check: areWritten,
       proof: {
         starter: [{ stop: "one" }, { write: "8003/zoo.cfg", text: "dataDirr=./zk-data/8003/data\n" }],
-        fails: /^\d+\/zoo.cfg, line 1: "dataDirr" is no key of ZooKeeper/,
+        fails: /^\d+\/zoo.cfg, line 1: "dataDirr" is not a key of ZooKeeper/,
         solution: ["solution"],
       },
     },

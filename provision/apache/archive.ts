@@ -22,7 +22,8 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
     if (!isRemote) return (await fs.stat(place))?.kind === "file" ? place : null;
     const file = `${beside}/${name}`;
     const run = await runTool(runtime, "curl", ["-fsSL", "--retry", "2", "--connect-timeout", "20", "-o", file, place]);
-    if (run === null) throw wrong(software, { en: "this machine has no curl", zh: "本机没有 curl" });
+    if (run === null)
+      throw wrong(software, { en: "this machine has no curl", zh: "本机没有 curl" }, "sudo apt install curl");
     if (run.code === 0) return file;
     if (run.code === refusedByServer) return null;
     throw wrong(software, { en: run.said, zh: run.said });
@@ -85,24 +86,28 @@ async function checkSignature(
   const words = ["--batch", "--homedir", home];
   const imported = await runTool(runtime, "gpg", [...words, "--import", keys]);
   if (imported === null)
-    throw wrong(software, {
-      en: "it is signed, but this machine has no gpg to check the signature",
-      zh: "它有签名，而本机没有 gpg 来验证",
-    });
+    throw wrong(
+      software,
+      {
+        en: "it is signed, but this machine has no gpg to check the signature",
+        zh: "它有签名，而本机没有 gpg 来验证",
+      },
+      "sudo apt install gnupg",
+    );
   const verified = await runTool(runtime, "gpg", [...words, "--verify", signature, archive]);
   if (verified?.code !== 0)
     throw wrong(software, { en: "no key in KEYS belongs to its signature", zh: "它的签名不属于 KEYS 里的任何密钥" });
 }
 
-function wrong(software: ApacheSoftware, why: Text): StormLabError {
+function wrong(software: ApacheSoftware, why: Text, hint?: string): StormLabError {
   const title = titleOf(software);
   return new StormLabError({
     code: "SL-APACHE-ARCHIVE",
     what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },
     why,
-    hint: {
-      en: "download the archive again from Apache, with its .sha512 and .asc",
-      zh: "从 Apache 的下载页重新获取压缩包，以及它的 .sha512 和 .asc",
+    hint: hint ?? {
+      en: "check its path or URL, or download the archive again from Apache, with its .sha512 and .asc",
+      zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，以及它的 .sha512 和 .asc",
     },
     exitCode: exitCodes.preflight,
   });

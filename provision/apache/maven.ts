@@ -130,13 +130,15 @@ export function mavenSays(run: ToolRun | null): { readonly en: string; readonly 
 
 function mavenFailed(software: ApacheSoftware, run: ToolRun | null): StormLabError {
   const title = titleOf(software);
+  const [first, firstZh] =
+    run === null ? ["install Maven", "安装 Maven"] : ["check the version and the network", "检查版本和网络"];
   return new StormLabError({
     code: "SL-APACHE-MAVEN",
     what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
     why: mavenSays(run),
     hint: {
-      en: "install Maven, or write the path of Apache's archive or of its folder: below apache: in cluster.yaml, or with --storm-home",
-      zh: "安装 Maven；或写出 Apache 压缩包或其文件夹的路径：在 cluster.yaml 的 apache: 下，或用 --storm-home",
+      en: `${first}, or name Apache's archive or its folder: below apache: in cluster.yaml, or with --storm-home`,
+      zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：在 cluster.yaml 的 apache: 下，或用 --storm-home`,
     },
     exitCode: exitCodes.preflight,
   });

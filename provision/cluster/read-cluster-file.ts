@@ -36,7 +36,9 @@ export async function clusterFileContent(runtime: Runtime, file: string): Promis
   if (stat?.kind !== "file")
     throw missing(
       file,
-      stat === null ? { en: "there is nothing", zh: "那里什么都没有" } : { en: "it is not a file", zh: "它不是文件" },
+      stat === null
+        ? { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" }
+        : { en: "it is not a file", zh: "它不是文件" },
     );
   return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
 }
@@ -50,8 +52,8 @@ function wrong(what: Text): StormLabError {
     code: "SL-CLUSTER-FILE",
     what,
     why: {
-      en: "a cluster file can have only the keys that storm-lab init writes",
-      zh: "集群文件里只能有 storm-lab init 写出的那些键",
+      en: "a cluster file must be YAML, with known keys and with values that fit them",
+      zh: "集群文件必须是 YAML，键必须是已知的，值必须符合要求",
     },
     hint: {
       en: "correct the line; storm-lab init --yes --print   shows a file with every key explained",

@@ -18,7 +18,7 @@ export async function withScheduler(
   if (schedulerCode === null)
     throw refused(
       { en: `the scheduler ${path} cannot be read`, zh: `读不到调度器 ${path}` },
-      { en: "storm.scheduler in the cluster's file names it", zh: "集群文件里的 storm.scheduler 指定了它" },
+      { en: "the path in --scheduler or storm.scheduler is wrong", zh: "--scheduler 或 storm.scheduler 里的路径不对" },
     );
   const imported = /^(?:import|export)\s+(?!type\s)(?:[^"';()]*?\sfrom\s+)?["'](\.[^"']+)["']/m.exec(
     schedulerCode,
@@ -33,8 +33,8 @@ export async function withScheduler(
 
 function refused(what: Text, why: Text): StormLabError {
   const hint = {
-    en: "mend that, or go back to Storm's scheduler: storm-lab up --scheduler default",
-    zh: "改正它，或换回 Storm 的调度器：storm-lab up --scheduler default",
+    en: "name one file that imports no other file of yours, or go back to Storm's scheduler: storm-lab up --scheduler default",
+    zh: "指定一个不 import 你的其他文件的文件，或换回 Storm 的调度器：storm-lab up --scheduler default",
   };
   return new StormLabError({ code: "SL-CLUSTER-SCHEDULER", what, why, hint, exitCode: exitCodes.usage });
 }

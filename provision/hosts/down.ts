@@ -95,6 +95,7 @@ rmdir "$1/clusters" 2>/dev/null
 function partsLeft({ spec, folder }: ClusterLayout, left: ReadonlyMap<ClusterPart, StormLabError>): StormLabError {
   const names = [...left.keys()].map(({ name }) => name).join(", ");
   const [problem] = left.values();
+  const again = `storm-lab down --cluster ${spec.name}`;
   return new StormLabError({
     code: "SL-HOST-LEFT",
     what: {
@@ -103,8 +104,8 @@ function partsLeft({ spec, folder }: ClusterLayout, left: ReadonlyMap<ClusterPar
     },
     why: problem === undefined ? "" : `${problem.message}: ${problem.why}`,
     hint: {
-      en: "storm-lab down   again when the host is back; if it never comes back: storm-lab down --forget",
-      zh: "等它恢复后再运行 storm-lab down；如果它不会再回来：storm-lab down --forget",
+      en: `when the host is back: ${again}; if it never comes back: ${again} --forget`,
+      zh: `等它恢复后再运行 ${again}；如果它不会再回来：${again} --forget`,
     },
     exitCode: exitCodes.partlyDone,
   });

@@ -47,7 +47,7 @@ function requireDoors({ software }: ClusterLayout, { hasHosts }: Site, kind: Net
       zh: "在这个集群里，storm-lab 无法切断或延迟 Apache 程序之间的网络",
     },
     why: {
-      en: "it controls the connections of its own daemons. It can cut Apache's only between hosts (partition, target: ssh)",
+      en: "these faults work inside storm-lab's own daemons. Apache's can only be partitioned, and only on separate hosts",
       zh: "storm-lab 只能切断或减慢自己守护进程的连接；对其他程序只能用主机之间的防火墙（partition，target: ssh）",
     },
     hint: {

@@ -159,7 +159,7 @@ function upInterrupted(): StormLabError {
   return new StormLabError({
     code: "SL-UP-INTERRUPTED",
     what: { en: "the command was interrupted, and its changes were undone", zh: "命令被中断；已经做的都撤销了" },
-    why: { en: "Ctrl-C, or SIGTERM", zh: "Ctrl-C 或 SIGTERM" },
+    why: { en: "somebody pressed Ctrl-C, or sent SIGTERM", zh: "有人按了 Ctrl-C，或发送了 SIGTERM" },
     hint: { en: "run the command again", zh: "再运行一次" },
     exitCode: exitCodes.interrupted,
   });

@@ -49,8 +49,8 @@ export async function daemonEnded(runtime: Runtime, { id, outputFile, child }: L
       zh: "它的配置、端口或数据有问题",
     },
     hint: {
-      en: "storm-lab up --retain   keeps everything after a failure, also the logs",
-      zh: "storm-lab up --retain   失败后保留现场，包括日志",
+      en: "correct what it names; storm-lab up --retain   tries again, and keeps the logs if it fails",
+      zh: "解决它指出的问题；storm-lab up --retain   会再试一次，失败时保留日志",
     },
     exitCode: exitCodes.preflight,
   });

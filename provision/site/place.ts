@@ -113,10 +113,13 @@ async function noCluster(place: Place, name: string | null): Promise<StormLabErr
       zh: name === null ? "本机没有集群" : `本机没有集群 ${name}`,
     },
     why: {
-      en: names.length === 0 ? `${place.home}/clusters is empty` : `there are: ${names.join(", ")}`,
+      en: names.length === 0 ? `${place.home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
       zh: names.length === 0 ? `${place.home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
     },
-    hint: { en: "storm-lab up   makes one", zh: "storm-lab up   会创建一个" },
+    hint:
+      names.length === 0
+        ? { en: "storm-lab up   makes one", zh: "storm-lab up   会创建一个" }
+        : { en: `name one of these, such as --cluster ${names[0]}`, zh: `指定其中一个，例如 --cluster ${names[0]}` },
     exitCode: exitCodes.noCluster,
   });
 }

@@ -70,9 +70,9 @@ function showError(error: unknown): number {
 function hint(text: string, cluster?: string): string {
   const commands = withSamePlace(text, cluster === undefined ? given : { cluster }, commandTable);
   // A user who starts storm-lab by npx has no command storm-lab.
-  return process.env.npm_command === "exec"
-    ? commands.replaceAll(/(?<![\w/.-])storm-lab (?=[a-z])/g, "npx storm-lab ")
-    : commands;
+  if (process.env.npm_command !== "exec") return commands;
+  const names = ["help", ...commandTable.map(({ name }) => name)].join("|");
+  return commands.replaceAll(new RegExp(`(?<![\\w/.-]|npx )storm-lab (?=(${names})\\b)`, "g"), "npx storm-lab ");
 }
 
 /** Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground. */

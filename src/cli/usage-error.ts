@@ -1,6 +1,5 @@
 /** Turns commander's messages about a wrong command line into errors in both languages, with a hint. */
 import { exitCodes, StormLabError } from "../base/index.ts";
-import type { Text } from "../language/index.ts";
 
 /** Commander's sentences, and the same in Chinese. */
 const sentences: readonly (readonly [RegExp, string])[] = [
@@ -37,23 +36,20 @@ export function usageError(message: string, isHelp: boolean, names: readonly str
   const [, command = ""] = /^unknown command '(.*)'$/.exec(sentence) ?? [];
   const nearest = Object.hasOwn(stormsCommands, command)
     ? stormsCommands[command]
-    : /Did you mean (?:one of )?(.*?)\?/.exec(guess)?.[1];
+    : /Did you mean (?:one of )?(.*?)[,?]/.exec(guess)?.[1];
   const program = ["storm-lab", ...names].join(" ");
   const help = names.length === 0 ? "storm-lab help" : `${program} --help`;
   const way = nearest === undefined ? null : nearest.startsWith("-") ? nearest : `${program} ${nearest}`;
   return new StormLabError({
     code: "SL-USAGE",
-    what: isHelp ? wordMissing : { en: sentence, zh: inChinese(sentence) },
-    why: { en: "storm-lab does not take these words", zh: "storm-lab 不支持这种写法" },
+    what: isHelp
+      ? { en: `${program} needs a subcommand`, zh: `${program} 需要一个子命令` }
+      : { en: sentence, zh: inChinese(sentence) },
+    why: { en: "a word of the command is misspelt, missing or not needed", zh: "命令里有词写错了、漏掉了，或是多余的" },
     hint: way === null ? help : { en: `${way}   or   ${help}`, zh: `${way}   或   ${help}` },
     exitCode: exitCodes.usage,
   });
 }
-
-const wordMissing: Text = {
-  en: "say which one: this command has several",
-  zh: "这个命令有多个子命令，请指定一个",
-};
 
 function inChinese(sentence: string): string {
   const [pattern, chinese] = sentences.find(([one]) => one.test(sentence)) ?? [];

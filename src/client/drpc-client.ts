@@ -8,7 +8,7 @@ import { isStormLabError, type Runtime, realRuntime } from "../base/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import { connectThrift, type ThriftClient } from "../rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException } from "../wire/thrift/index.ts";
-import { noDRPCAnswer, noDRPCServer, noDRPCServersNamed, type ServerFailure } from "./drpc-errors.ts";
+import { noDRPCAnswer, noDRPCServer, noDRPCServersNamed, type ServerFailure, withFunction } from "./drpc-errors.ts";
 
 /** How a DRPCClient waits. */
 export interface DRPCClientOptions {
@@ -94,7 +94,7 @@ export class DRPCClient implements AsyncDisposable {
         );
       } catch (error) {
         if (isStormLabError(error, "SL-RPC-DEADLINE")) throw noDRPCAnswer(functionName, timeoutMs, error);
-        if (this.#isClosed || !isTheServers(error)) throw error;
+        if (this.#isClosed || !isTheServers(error)) throw withFunction(functionName, error);
         failures.push({ server: this.#servers[index]!, error });
         // Another call may have chosen the next server already.
         if (this.#current === index) this.#current = (index + 1) % this.#servers.length;

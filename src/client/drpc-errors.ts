@@ -1,5 +1,6 @@
 /** Says for each DRPC server why it did not answer. */
 import { exitCodes, messageOf, StormLabError } from "../base/index.ts";
+import { DRPCExecutionException } from "../wire/thrift/index.ts";
 
 export interface ServerFailure {
   readonly server: { readonly host: string; readonly port: number };
@@ -27,6 +28,17 @@ export function noDRPCServersNamed(): StormLabError {
     hint: "name one: --server HOST:3772, or drpc.servers in storm.yaml",
     exitCode: exitCodes.usage,
   });
+}
+
+/** A server says only "Timed Out" or "Request failed", as Storm's does. So the reason names the function. */
+export function withFunction(functionName: string, error: unknown): unknown {
+  if (!DRPCExecutionException.is(error)) return error;
+  const reasons: Readonly<Record<string, string>> = {
+    SERVER_TIMEOUT: `No topology answered the call of ${functionName} within drpc.request.timeout.secs.`,
+    FAILED_REQUEST: `A bolt failed the call of ${functionName}, or its tuples timed out.`,
+  };
+  const why = reasons[error.value.type ?? ""] ?? `The DRPC server refused the call of ${functionName}.`;
+  return DRPCExecutionException.error(error.value, { why });
 }
 
 export function noDRPCAnswer(functionName: string, timeoutMs: number, cause: unknown): StormLabError {

@@ -193,7 +193,7 @@ function uiAway(url: string, reason: string, cause?: unknown): StormLabError {
     code: "SL-UI-AWAY",
     what: `the ui daemon at ${url} does not answer: ${reason}`,
     why: "it does not run, is busy, or another program uses its port",
-    hint: "storm-lab status   or   storm-lab start ui1",
+    hint: "storm-lab status   shows whether it runs; storm-lab start ui1   starts it",
     exitCode: exitCodes.noCluster,
     retriable: true,
     cause,
@@ -206,7 +206,7 @@ function refused(target: string, status: number, text: string): StormLabError {
     code: "SL-UI-REFUSED",
     what: `the ui daemon answers ${status} to ${target}`,
     why: messageIn(text) ?? "it gives no reason",
-    hint: status === 401 || status === 403 ? "see docs/ui.md, Who may ask" : "storm-lab status",
+    hint: status === 401 || status === 403 ? 'read the section "Who may ask" in docs/ui.md' : "storm-lab status",
     exitCode: exitCodes.refused,
     retriable: status >= 500,
   });
@@ -237,7 +237,7 @@ function notHttp(url: string): StormLabError {
     code: "SL-UI-AWAY",
     what: `${url} is not an address of a ui daemon`,
     why: "the address must begin with http:",
-    hint: "storm-lab open --print",
+    hint: "storm-lab open --print   shows the right address",
     exitCode: exitCodes.usage,
   });
 }

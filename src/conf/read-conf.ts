@@ -121,7 +121,7 @@ function badOverride(word: string): StormLabError {
     code: "SL-CONF-OVERRIDE",
     what: `-c ${word} has no key and value`,
     why: "it must look like key=value",
-    hint: "-c nimbus.thrift.port=6627",
+    hint: "write it like this: -c nimbus.thrift.port=6627",
     exitCode: exitCodes.usage,
   });
 }

@@ -344,7 +344,7 @@ function wrongDirect(out: OutStream, taskId: number): StormLabError {
     : "the stream is not declared direct";
   return new StormLabError({
     code: "SL-EMIT-DIRECT",
-    what: `emitDirect on stream "${info.streamId}" of "${info.componentId}" named task ${taskId}`,
+    what: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
     why,
     hint: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
     exitCode: exitCodes.refused,

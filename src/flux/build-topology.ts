@@ -105,7 +105,7 @@ function checkEnds(stream: StreamDef, parts: readonly Part[], places: Places): v
   if (!has(bolts, to))
     refuse(
       "to",
-      { en: `a stream leads to ${to}, which is no bolt`, zh: `stream 通向 ${to}，它不是 bolt` },
+      { en: `a stream leads to ${to}, which is not a bolt`, zh: `stream 通向 ${to}，它不是 bolt` },
       {
         en: `the bolts are ${ids(bolts)}`,
         zh: `bolt 有 ${ids(bolts)}`,

@@ -147,7 +147,7 @@ function noSuchExport(place: string, className: string, exports: Readonly<Record
   return fluxClassError(
     {
       place,
-      what: { en: `${className} is no class`, zh: `${className} 不是类` },
+      what: { en: `${className} is not a class`, zh: `${className} 不是类` },
       why: {
         en: `${file} exports ${classes.join(", ") || "no class"}`,
         zh: `${file} 导出的类：${classes.join("、") || "没有"}`,

@@ -47,7 +47,7 @@ function unknownWord(word: string): StormLabError {
       en: "a YAML file takes no arguments; Flux's options are --filter FILE and --env-filter",
       zh: "YAML 文件不接受参数；Flux 的选项是 --filter FILE 和 --env-filter",
     },
-    hint: "--filter dev.properties",
+    hint: { en: `leave ${word} out`, zh: `去掉 ${word}` },
     exitCode: exitCodes.usage,
   });
 }

@@ -99,7 +99,7 @@ function listenFault({ name, portKey }: HttpServerOptions, where: string, cause:
     code: "SL-HTTP-LISTEN",
     what: `${name} cannot listen on ${where}: ${messageOf(cause)}`,
     why: "another process uses the port, or this user may not use it",
-    hint: `check which process uses it, or set another ${portKey}`,
+    hint: `end that process (ss -ltnp names it), or set another ${portKey}`,
     exitCode: exitCodes.preflight,
     cause,
   });

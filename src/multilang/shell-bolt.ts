@@ -146,7 +146,8 @@ export class ShellBolt extends BaseRichBolt {
 
   private taken({ command, id }: ChildMessage): Tuple {
     const key = String(id);
-    const tuple = this.inputs.get(key) ?? this.refuse(`said ${command} of ${key}, which is acked, failed or unknown`);
+    const tuple =
+      this.inputs.get(key) ?? this.refuse(`sent ${command} for the tuple ${key}, which is acked, failed or unknown`);
     this.inputs.delete(key);
     this.context.unfinished--;
     return tuple;

@@ -209,8 +209,8 @@ function refusedByZooKeeper(servers: string): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-LOST-AUTH",
     what: `ZooKeeper at ${servers} refuses nimbus' credentials`,
-    why: "nimbus can neither read nor write anything there",
-    hint: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload",
+    why: "the user or password is not the one that ZooKeeper accepts",
+    hint: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
     exitCode: exitCodes.access,
   });
 }

@@ -47,7 +47,7 @@ function notReady(patienceMs: number): StormLabError {
     code: "SL-NIMBUS-NOT-READY",
     what: `nimbus has been starting for more than ${patienceMs} ms and cannot answer yet`,
     why: "it waits for ZooKeeper, which keeps all its data",
-    hint: "check that a majority of the ZooKeeper servers runs, and read nimbus' log",
+    hint: "storm-lab status   shows whether a majority of the ZooKeeper servers runs; storm-lab logs nimbus   shows more",
     exitCode: exitCodes.noCluster,
     retriable: true,
   });

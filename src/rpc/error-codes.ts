@@ -4,15 +4,18 @@ import type { ErrorCodes } from "../base/index.ts";
 export const rpcErrorCodes = {
   "SL-RPC-LISTEN": {
     meaning: "A daemon could not listen on the port of its Thrift service.",
-    hint: "See which process has the port, or configure another one.",
-    zh: { meaning: "守护进程无法在它的 Thrift 端口上监听。", hint: "看哪个进程占用了端口，或配置另一个端口。" },
+    hint: "End the process that has the port (`ss -ltnp` names it), or set another port in storm.yaml.",
+    zh: {
+      meaning: "守护进程无法在它的 Thrift 端口上监听。",
+      hint: "结束占用端口的进程（ss -ltnp 会列出它），或在 storm.yaml 里换一个端口。",
+    },
   },
   "SL-RPC-UNREACHABLE": {
     meaning: "A daemon's Thrift port cannot be reached: nothing listens there, or nothing answers.",
-    hint: "See whether the daemon runs, and whether host and port are the ones that it was configured with.",
+    hint: "Check host and port, and that the daemon runs: `storm-lab status` shows it.",
     zh: {
       meaning: "连不上守护进程的 Thrift 端口：那里没有程序监听，或没有应答。",
-      hint: "看守护进程是否在运行，主机和端口是否与配置一致。",
+      hint: "检查主机和端口，并用 storm-lab status 看守护进程是否在运行。",
     },
   },
   "SL-RPC-LOST": {

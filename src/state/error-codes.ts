@@ -11,22 +11,22 @@ interface CodeText {
 export const stateErrorCodes = {
   "SL-STATE-NOT-LEADER": {
     meaning: "Only the nimbus that leads writes the cluster's state, and another one leads now.",
-    hint: "Ask the nimbus that leads: its name is in the answer to getLeader.",
+    hint: "Run the command again: it finds the nimbus that leads now.",
     exitCode: exitCodes.conflict,
     retriable: false,
     zh: {
       meaning: "只有作为 leader 的 nimbus 可以写集群状态，而现在 leader 是另一个。",
-      hint: "改为请求 leader：getLeader 会返回它的名字。",
+      hint: "再运行一次命令：它会找到现在的 leader。",
     },
   },
   "SL-STATE-VALUE": {
     meaning: "A znode does not hold the struct that Storm keeps there: somebody else wrote it, or it was cut short.",
-    hint: "Read it with `storm-lab zk get PATH`. Then let the program that owns it write it again.",
+    hint: "Look at the znode with zk get --raw. Then restart the daemon that writes it, or submit its topology again.",
     exitCode: exitCodes.refused,
     retriable: false,
     zh: {
       meaning: "znode 里的数据不是 Storm 预期的结构：它被其他程序写过，或被截断了。",
-      hint: "用 storm-lab zk get PATH 查看它的内容，再让写入它的程序重写一次。",
+      hint: "用 zk get --raw 查看这个 znode。然后重启写入它的守护进程，或重新提交它的 topology。",
     },
   },
   "SL-STATE-CONTENDED": {

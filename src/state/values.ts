@@ -11,7 +11,7 @@ export function decodeValue<T>(type: StructType<T>, bytes: Uint8Array | null, pa
   try {
     return gzipThrift(type).decode(bytes ?? new Uint8Array());
   } catch (error) {
-    throw stateError("SL-STATE-VALUE", `${path} holds no ${type.name}`, error);
+    throw stateError("SL-STATE-VALUE", `the znode ${path} holds no ${type.name}`, error);
   }
 }
 

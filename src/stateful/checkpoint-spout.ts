@@ -147,7 +147,7 @@ function withoutAckers(): StormLabError {
     code: "SL-STATEFUL-ACKERS",
     what: "a topology with stateful bolts has no ackers",
     why: "a checkpoint is done when all bolts have acked it, and only ackers can tell that",
-    hint: "remove topology.acker.executors: 0",
+    hint: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
     exitCode: exitCodes.usage,
   });
 }

@@ -7,7 +7,7 @@ export function wrongWindow(what: string): StormLabError {
     code: "SL-WINDOW",
     what,
     why: "a window's length and slide are numbers of tuples or durations; they must be whole numbers above 0",
-    hint: "say .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
+    hint: "give the bolt a window such as .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
     exitCode: exitCodes.usage,
   });
 }

@@ -76,8 +76,8 @@ function parsed(config: string): unknown {
     throw new StormLabError({
       code: "SL-STATEFUL-PROVIDER",
       what: `${configKey} is not JSON: ${config}`,
-      why: "it begins like JSON, the form that Storm's provider for Redis uses",
-      hint: "write redis://host:port/0",
+      why: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
+      hint: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
       exitCode: exitCodes.usage,
       cause,
     });

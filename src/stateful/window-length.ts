@@ -14,7 +14,7 @@ export class Count {
 
   /** Throws SL-WINDOW for anything but a whole number above 0. */
   constructor(tuples: number) {
-    if (!Number.isInteger(tuples) || tuples < 1) throw wrongWindow(`a window counts ${String(tuples)} tuples`);
+    if (!Number.isInteger(tuples) || tuples < 1) throw wrongWindow(`a window cannot have ${String(tuples)} tuples`);
     this.value = tuples;
   }
 
@@ -42,7 +42,7 @@ export class Duration {
   /** Throws SL-WINDOW for anything but whole milliseconds, 0 or more. */
   constructor(milliseconds: number) {
     if (!Number.isSafeInteger(milliseconds) || milliseconds < 0)
-      throw wrongWindow(`a duration is ${String(milliseconds)} ms`);
+      throw wrongWindow(`a window cannot last ${String(milliseconds)} ms`);
     this.value = milliseconds;
   }
 

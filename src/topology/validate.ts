@@ -104,7 +104,7 @@ function validateKind(draft: DraftComponent): void {
   const kind: unknown = (draft.component as { componentKind?: unknown } | null | undefined)?.componentKind;
   const legal = draft.call === "setSpout" ? kind === "spout" : kind === "rich-bolt" || kind === "basic-bolt";
   if (legal) return;
-  const got = kind === undefined ? "something that is no spout and no bolt" : `a ${String(kind)}`;
+  const got = kind === undefined ? "something that is neither a spout nor a bolt" : `a ${String(kind)}`;
   const hint = draft.call === "setSpout" ? "pass a spout, or call setBolt" : "pass a bolt, or call setSpout";
   throw wrongKind(draft.call, draft.id, got, hint);
 }
@@ -155,7 +155,7 @@ function streamsOf(componentId: string, collector: StreamCollector): Readonly<Re
     if (Object.hasOwn(streams, id)) throw badStream(`${where} is declared twice`);
     if (!Array.isArray(fields)) {
       const hint = typeof fields === "string" ? `write a list: declare(["${fields}"])` : undefined;
-      throw badStream(`${where} is declared with ${JSON.stringify(fields)}, which is no list of field names`, hint);
+      throw badStream(`${where} is declared with ${JSON.stringify(fields)}, which is not a list of field names`, hint);
     }
     if (!fields.every((field) => typeof field === "string" && field !== ""))
       throw badStream(`${where} has a field without a name`);

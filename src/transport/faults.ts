@@ -15,7 +15,7 @@ export function brokenLink(peer: number, address: string, cause: unknown): Storm
     code: "SL-TRANSPORT-LINK",
     what: `The link to worker ${peer} at ${address} cannot send: ${messageOf(cause)}.`,
     why: "The address is wrong, or the messaging library has failed.",
-    hint: "The worker should stop. The supervisor starts it again.",
+    hint: "If this repeats, kill this worker: its supervisor starts it again.",
     cause,
   });
 }

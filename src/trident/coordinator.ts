@@ -213,7 +213,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
 function replaced(path: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-COORDINATOR",
-    what: `another coordinator goes on with ${path}`,
+    what: `another Trident coordinator has taken over the stream at ${path} in ZooKeeper`,
     why: "nimbus has moved the tasks of this worker, or two topologies have a stream with the same name",
     hint: "give each newStream a different name",
     exitCode: exitCodes.refused,

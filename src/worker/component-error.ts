@@ -41,7 +41,7 @@ export function reportedError({ componentId, taskId, thrown }: ComponentFailure)
       zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
     },
     hint: {
-      en: "the run goes on; look into the component for the cause",
+      en: "the run goes on; look for the cause in the component",
       zh: "运行会继续；请到组件的代码里找原因",
     },
   }));

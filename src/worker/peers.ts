@@ -154,9 +154,9 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.problem(
       new StormLabError({
         code: "SL-FRAMES-LOST",
-        what: `${frames} frame(s) from worker ${peer} were lost`,
+        what: `${frames} frame(s) of tuples from worker ${peer} were lost`,
         why: "the worker, or the network between the workers, failed before they arrived",
-        hint: "tracked tuples time out, and their spout emits them again",
+        hint: "you need not do anything: tracked tuples time out, and their spout emits them again",
       }),
     );
   }

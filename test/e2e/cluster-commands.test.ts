@@ -345,7 +345,7 @@ describe("down and init", { concurrency: 2 }, () => {
       await lab.run(["init", "--file", "two.yaml"]).then((text) => text.includes("/classroom/start-all.sh")),
       true,
     );
-    assert.match(await lab.run(["init", "--file", "three.yaml"], 2), /SL-INIT-ANSWER the answer --name is missing/);
+    assert.match(await lab.run(["init", "--file", "three.yaml"], 2), /SL-INIT-ANSWER the new cluster needs a name/);
     assert.match(
       await lab.run(["init", "--print", "--drpc", "0", "--slots", "7"]),
       /^ {2}slots: 7$[\s\S]*^ {2}count: 0$/m,

@@ -133,7 +133,7 @@ describe("process.exit in the author's code", () => {
     it(`in ${where}: does not pass for a good end`, async () => {
       await using directory = await temporaryDirectory();
       const stderr = await failedRun(await topologyFile(directory, { bolt }), "1", "SL-WORKER-DIED", refused);
-      assert.match(stderr, /code of the topology ended the process with exit code 0/);
+      assert.match(stderr, /the topology's code ended the process with exit code 0/);
       assert.match(stderr, /process\.exit was called at .*topology\.mjs:\d+/);
     });
   }

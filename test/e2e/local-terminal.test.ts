@@ -137,7 +137,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     const text = await typescript([await topologyFile(directory, { bolt })]);
     assert.match(text, /exit=11/);
     assert.match(text, /last words/);
-    assert.match(text, /code of the topology ended the process with exit code 0/);
+    assert.match(text, /the topology's code ended the process with exit code 0/);
     assertCursorIsBack(text);
   });
 

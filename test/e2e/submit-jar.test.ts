@@ -45,12 +45,12 @@ describe("a jar at the submit", () => {
   }
 
   it("must be one, and its class be named", async () => {
-    assert.match(await refused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is no jar/);
+    assert.match(await refused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
     assert.match(await refused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*there is no such file/);
     const unnamed = await refused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar org\.example\.WordCountTopology/);
     assert.match(await refused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
-    assert.match(await refused(["topology.ts", "--jars", "a.jar"], 2), /SL-COMMAND-VALUE --jars is for jars alone/);
+    assert.match(await refused(["topology.ts", "--jars", "a.jar"], 2), /SL-COMMAND-VALUE --jars works only with a jar/);
   });
 
   it("has what Storm's command takes for Maven told from its own words", async () => {

@@ -37,7 +37,7 @@ describe("threads of a local run", () => {
     const shared = await localJson([file]);
     assert.deepEqual(shared.result.counts, { 0: 5 });
     assert.equal(
-      /SL-THREADS-UNUSED "b" computes.*\n.*variable seen \(topology\.mjs:\d+\)/.test(shared.stderr),
+      /SL-THREADS-UNUSED "b" needs much processor time.*\n.*variable seen \(topology\.mjs:\d+\)/.test(shared.stderr),
       hasCores,
     );
   });

@@ -22,12 +22,12 @@ export function unreadable(path: string, cause: unknown): StormLabError {
 /** Makes SL-INPUT-UTF8, which is reported, not thrown. */
 export function notUtf8(path: string, lineNumber: number): StormLabError {
   const why =
-    "bytes that are no UTF-8 became U+FFFD; the result invalidUtf8Lines counts the lines that have such bytes";
+    "bytes that are not UTF-8 became U+FFFD; the result invalidUtf8Lines counts the lines that have such bytes";
   return refusal(
     "SL-INPUT-UTF8",
     `line ${lineNumber} of ${path} is not valid UTF-8`,
     why,
-    "convert it: iconv -f OLD -t UTF-8",
+    "save the file as UTF-8; iconv can convert it",
   );
 }
 
@@ -72,17 +72,17 @@ function checkReadable(path: string): void {
 
 function missing(path: string): StormLabError {
   const why = "no file has this name on this machine; on a cluster it must be on every machine that runs the spout";
-  return refusal("SL-FILE-MISSING", `${path} does not exist`, why, "correct the name: --input FILE");
+  return refusal("SL-FILE-MISSING", `${path} does not exist`, why, "correct the path after --input");
 }
 
 function directory(path: string): StormLabError {
   const why = "a word count reads one file";
-  return refusal("SL-FILE-DIRECTORY", `${path} is a directory`, why, "name a file in it: --input FILE");
+  return refusal("SL-FILE-DIRECTORY", `${path} is a directory`, why, "give --input the path of a file in it");
 }
 
 function pipe(path: string): StormLabError {
   const why = "every task of the spout opens the file, and a pipe gives each byte to one of them only";
-  return refusal("SL-FILE-PIPE", `${path} is a pipe`, why, "save it as a file first: --input FILE");
+  return refusal("SL-FILE-PIPE", `${path} is a pipe`, why, "save the text as a file first, and give --input its path");
 }
 
 /** Exit code 2 means that the command got an argument that it cannot use. */

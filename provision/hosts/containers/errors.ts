@@ -37,8 +37,8 @@ export function engineRefused(answer: string, cause?: unknown): StormLabError {
     code: "SL-CONTAINER-REFUSED",
     what: { en: `the container engine answered: ${answer.trim()}`, zh: `容器引擎返回：${answer.trim()}` },
     why: {
-      en: "it cannot do this: the disk is full, it does not support a limit, or the name is taken",
-      zh: "它无法执行这个操作：磁盘已满、不支持某项资源限制，或名字已被占用",
+      en: "usually the disk is full, the engine cannot limit memory or CPU, or a container has this name already",
+      zh: "通常是磁盘已满、引擎无法限制内存或 CPU，或已有同名的容器",
     },
     hint: {
       en: "correct what it names; docker info shows what the engine supports",
@@ -52,7 +52,7 @@ export function engineRefused(answer: string, cause?: unknown): StormLabError {
 export function portTaken(node: string, answer: string, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONTAINER-PORT",
-    what: { en: `${node} cannot have its ports: ${answer.trim()}`, zh: `${node} 无法使用它的端口：${answer.trim()}` },
+    what: { en: `${node} cannot open its ports: ${answer.trim()}`, zh: `${node} 无法使用它的端口：${answer.trim()}` },
     why: {
       en: "another program on this machine, or another cluster, listens there",
       zh: "这台机器上的另一个程序或另一个集群占用了它",

@@ -76,8 +76,8 @@ export function notForwarded(name: string, place: string, cause: Error & { reaso
     what: { en: `${name} does not forward connections to ${place}`, zh: `${name} 不允许把连接转发到 ${place}` },
     why: { en: "its SSH server does not allow this", zh: "它的 SSH 服务器禁止端口转发" },
     hint: {
-      en: "check AllowTcpForwarding and PermitOpen in its sshd_config",
-      zh: "看看它的 sshd_config 里的 AllowTcpForwarding 和 PermitOpen",
+      en: "in its /etc/ssh/sshd_config, set AllowTcpForwarding yes and remove PermitOpen; then restart its SSH server",
+      zh: "在它的 /etc/ssh/sshd_config 里设置 AllowTcpForwarding yes 并去掉 PermitOpen，然后重启它的 SSH 服务器",
     },
     exitCode: exitCodes.access,
     cause,
@@ -201,7 +201,10 @@ export function hostBusy(name: string, reason: string): StormLabError {
       en: `its SSH server allows no more programs at once, or none at all (${reason})`,
       zh: `它的 SSH 服务器的会话数已达上限，或禁止运行命令（${reason}）`,
     },
-    hint: { en: "check MaxSessions in its sshd_config", zh: "看看它的 sshd_config 里的 MaxSessions" },
+    hint: {
+      en: "raise MaxSessions in its /etc/ssh/sshd_config, then restart its SSH server",
+      zh: "调大它的 /etc/ssh/sshd_config 里的 MaxSessions，然后重启它的 SSH 服务器",
+    },
     exitCode: exitCodes.access,
     retriable: true,
   });

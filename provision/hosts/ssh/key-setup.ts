@@ -93,7 +93,10 @@ function noOwnKey(file: string, cause?: unknown): StormLabError {
     code: "SL-HOST-OWN-KEY",
     what: { en: `${file} has no SSH key, and none could be made`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
     why: { en: "ssh-keygen is not installed, or cannot write there", zh: "没有安装 ssh-keygen，或它没有那里的写权限" },
-    hint: "ssh-keygen -t ed25519",
+    hint: {
+      en: "install the package openssh-client if it is missing, then: ssh-keygen -t ed25519",
+      zh: "如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519",
+    },
     exitCode: exitCodes.access,
     cause,
   });

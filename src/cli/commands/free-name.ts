@@ -46,8 +46,8 @@ function nameTaken(name: string): StormLabError {
       zh: "两个 topology 不能同名；旧的可能还在运行",
     },
     hint: {
-      en: `storm-lab submit FILE --name ${shellWord(`${name}-2`)}   or, if the old one may end,   storm-lab kill ${shellWord(name)} -w 0`,
-      zh: `storm-lab submit FILE --name ${shellWord(`${name}-2`)}   或者，如果旧的可以结束：storm-lab kill ${shellWord(name)} -w 0`,
+      en: `add --name ${shellWord(`${name}-2`)} to the same command, or end the old one first: storm-lab kill ${shellWord(name)} -w 0`,
+      zh: `在同一条命令后加上 --name ${shellWord(`${name}-2`)}，或先终止旧的：storm-lab kill ${shellWord(name)} -w 0`,
     },
     exitCode: exitCodes.conflict,
   });

@@ -51,7 +51,7 @@ function settingsOf({ options }: CommandInput): Map<string, LogLevel> {
   ]);
   if (set.length + removed.length === 0)
     throw badOption("--log-setting", "", {
-      en: "given, or --remove-log-setting",
+      en: "given, such as ROOT=DEBUG:30, unless you give --remove-log-setting",
       zh: "非空的值，或者改用 --remove-log-setting",
     });
   return new Map([...set, ...removed]);
@@ -59,7 +59,8 @@ function settingsOf({ options }: CommandInput): Map<string, LogLevel> {
 
 function settingOf(word: string): [string, LogLevel] {
   const [, logger = "", level = "", , seconds] = /^([^=]+)=([^:=]+)(:([^:=]+))?$/.exec(word) ?? [];
-  if (!levels.includes(level)) throw badOption("--log-setting", word, `LOGGER=LEVEL[:SECONDS], of ${levels.join(" ")}`);
+  if (!levels.includes(level))
+    throw badOption("--log-setting", word, `LOGGER=LEVEL[:SECONDS] (LEVEL: ${levels.join(" ")})`);
   const timeout = wholeNumberOf("--log-setting", seconds, 0) ?? 0;
   return [logger, { action: "UPDATE", target_log_level: level, reset_log_level_timeout_secs: timeout }];
 }

@@ -163,7 +163,10 @@ async function agreeToDelete(context: CommandContext, path: string, count: numbe
   if (!stdout.interactive || globals.output !== "text") throw needsYes([deed]);
   const text = textIn(globals.language, deed);
   if (!(await confirm(context, `${text.slice(0, 1).toUpperCase()}${text.slice(1)}?`)))
-    throw notAgreed(`storm-lab zk ls -R ${shellWord(path)}`);
+    throw notAgreed({
+      en: `storm-lab zk ls -R ${shellWord(path)}   shows what would be deleted`,
+      zh: `storm-lab zk ls -R ${shellWord(path)}   会列出将被删除的节点`,
+    });
 }
 
 async function watch({ context, client, input, path }: Call): Promise<void> {

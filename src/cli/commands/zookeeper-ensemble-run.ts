@@ -15,7 +15,7 @@ import {
   stopSeat,
   writeEnsemble,
 } from "../../../provision/index.ts";
-import { type Child, exitCodes, ownCommand, pause, type Runtime, StormLabError } from "../../base/index.ts";
+import { type Child, exitCodes, ownCommand, pause, type Runtime, StormLabError, shellWord } from "../../base/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { wholeNumber } from "./option-values.ts";
 import { type CommandSay, commandSay } from "./texts.ts";
@@ -192,14 +192,15 @@ function requireSame(found: EnsembleLayout, wanted: EnsembleLayout): void {
       zh: "它的服务器数或端口与要求的不同，而且里面可能有数据",
     },
     hint: {
-      en: "storm-lab zookeeper ensemble start   or choose another folder with --dir",
-      zh: "storm-lab zookeeper ensemble start   或用 --dir 换一个文件夹",
+      en: `storm-lab zookeeper ensemble start --dir ${shellWord(found.dir)}   starts that one; or choose another folder with --dir`,
+      zh: `storm-lab zookeeper ensemble start --dir ${shellWord(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
     },
     exitCode: exitCodes.conflict,
   });
 }
 
 function noEnsemble(dir: string, id?: number): StormLabError {
+  const there = `--dir ${shellWord(dir)}`;
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-NONE",
     what:
@@ -207,13 +208,16 @@ function noEnsemble(dir: string, id?: number): StormLabError {
         ? { en: `there is no ensemble under ${dir}`, zh: `${dir} 下没有 ZooKeeper 集群` }
         : { en: `the ensemble under ${dir} has no server ${id}`, zh: `${dir} 下的 ZooKeeper 集群没有服务器 ${id}` },
     why: {
-      en: "the file zk-cluster/800N/conf/zoo.cfg is missing",
-      zh: "缺少文件 zk-cluster/800N/conf/zoo.cfg",
+      en: "its folder zk-cluster has no zoo.cfg for it",
+      zh: "那里的 zk-cluster 文件夹里没有对应的 zoo.cfg",
     },
-    hint: {
-      en: "storm-lab zookeeper ensemble --servers 3   or name the folder with --dir",
-      zh: "storm-lab zookeeper ensemble --servers 3   或用 --dir 指定文件夹",
-    },
+    hint:
+      id === undefined
+        ? {
+            en: `storm-lab zookeeper ensemble ${there}   makes one`,
+            zh: `storm-lab zookeeper ensemble ${there}   会创建一个`,
+          }
+        : `storm-lab zookeeper ensemble status ${there}`,
     exitCode: exitCodes.noCluster,
   });
 }
@@ -242,7 +246,7 @@ function noQuorum(states: readonly ServerStatus[]): StormLabError {
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-QUORUM",
     what: {
-      en: `no majority serves after ${quorumPatienceMs / 1000} s: ${roles}`,
+      en: `no majority of the ZooKeeper servers works after ${quorumPatienceMs / 1000} s: ${roles}`,
       zh: `${quorumPatienceMs / 1000} 秒后仍没有多数服务器可用：${roles}`,
     },
     why: { en: "the servers run but do not agree on a leader", zh: "服务器在运行，但没有选出同一个 leader" },

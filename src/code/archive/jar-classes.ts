@@ -68,7 +68,7 @@ async function directoryOf(file: FileHandle, path: string): Promise<{ directory:
   const tail = await read(file, Math.max(0, size - end.bytes - commentBytesMax), size);
   const at = tail.lastIndexOf(signatureBytes(end.signature));
   if (at < 0 || at + end.bytes > tail.length)
-    throw noJar(path, { en: "it is no zip archive", zh: "它不是 zip 压缩包" });
+    throw noJar(path, { en: "it is not a zip archive", zh: "它不是 zip 压缩包" });
   const [bytes, offset] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16)];
   // A program may stand before the archive. Offsets then count from the start of the archive or of the file.
   for (const from of [offset, size - tail.length + at - bytes]) {
@@ -116,7 +116,7 @@ async function read(file: FileHandle, from: number, to: number): Promise<Buffer>
 function noJar(path: string, why: { readonly en: string; readonly zh: string }, cause?: unknown): StormLabError {
   return new StormLabError({
     code: "SL-JAR",
-    what: { en: `${path} is no jar`, zh: `${path} 不是 jar` },
+    what: { en: `${path} is not a jar`, zh: `${path} 不是 jar` },
     why,
     hint: {
       en: "build it again, for example with mvn package, and give the path of the jar",

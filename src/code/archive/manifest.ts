@@ -50,9 +50,9 @@ export function readManifest(text: string): Manifest {
   try {
     value = JSON.parse(text) as typeof value;
   } catch (error) {
-    throw archiveRefused(`its ${manifestFile} is no JSON: ${messageOf(error)}`);
+    throw archiveRefused(`its ${manifestFile} is not JSON: ${messageOf(error)}`);
   }
-  if (typeof value !== "object" || value === null) throw archiveRefused(`its ${manifestFile} is no object`);
+  if (typeof value !== "object" || value === null) throw archiveRefused(`its ${manifestFile} is not an object`);
   if (value.version !== formVersion) throw manifestVersion(value.version, value.packedBy);
   const wrong = Object.entries(shape).find(([key, holds]) => !holds(value[key as keyof Manifest]));
   if (wrong !== undefined) throw archiveRefused(`its ${manifestFile} has a wrong "${wrong[0]}"`);

@@ -2,7 +2,7 @@
  * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits it, like Storm's own
  * drivers. A YAML file counts as a function.
  */
-import { exitCodes, isStormLabError, type Runtime, StormLabError, within } from "../../base/index.ts";
+import { exitCodes, isStormLabError, type Runtime, StormLabError, shellWord, within } from "../../base/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
 import { receiveSubmissions, type Submission } from "../submit/hand-over.ts";
@@ -105,7 +105,7 @@ function topologyFunction(path: string, module: ModuleExports): TopologyFunction
   const why =
     module.default === undefined || isEmpty
       ? `it exports ${exported.join(", ") || "nothing"}`
-      : `its default export is ${isObject(module.default) ? "an object" : `of type ${typeof module.default}`}, no function`;
+      : `its default export is ${isObject(module.default) ? "an object" : `of type ${typeof module.default}`}, not a function`;
   throw noTopology(`${path} has no default export that makes a topology`, why);
 }
 
@@ -150,15 +150,16 @@ function ranItself(path: string): StormLabError {
       zh: "用这些参数时，它不会调用 StormSubmitter.submitTopology",
     },
     hint: {
-      en: "give it the arguments that make it submit; to run it here: storm-lab local FILE",
-      zh: "加上让它提交的参数；要在这里运行：storm-lab local FILE",
+      en: `give it the arguments that make it submit; to run it here: storm-lab local ${shellWord(path)}`,
+      zh: `加上让它提交的参数；要在这里运行：storm-lab local ${shellWord(path)}`,
     },
     exitCode: exitCodes.usage,
   });
 }
 
 function noTopology(what: string, why: string): StormLabError {
-  const hint = "export default (args) => ({ name, conf, topology: builder.createTopology() })";
+  const hint =
+    'end the file with: export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
   return new StormLabError({ code: "SL-TOPOLOGY-EXPORT", what, why, hint, exitCode: exitCodes.usage });
 }
 

@@ -94,10 +94,10 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
       trace.length > 0
         ? { en: `it was thrown ${trace[0]}`, zh: `抛出的位置：${trace[0]}` }
         : {
-            en: "an import that is missing, or code at the top of the file that threw",
+            en: "an import is missing, or code at the top of the file threw an error",
             zh: "缺少某个 import，或文件顶层的代码抛出了错误",
           },
-    hint: slipHint(thrown) ?? { en: "mend the file, or what it imports", zh: "改正这个文件，或它 import 的文件" },
+    hint: slipHint(thrown) ?? { en: "correct the file, or what it imports", zh: "改正这个文件，或它 import 的文件" },
     exitCode: exitCodes.usage,
     trace,
     cause: thrown,

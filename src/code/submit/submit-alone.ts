@@ -2,7 +2,7 @@
  * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`. That command runs the program once more,
  * packs the code that it loads, and stops it at the same submission.
  */
-import { exitCodes, ownCommand, realRuntime, StormLabError } from "../../base/index.ts";
+import { exitCodes, ownCommand, realRuntime, StormLabError, shellWord } from "../../base/index.ts";
 
 /** Tells `storm-lab submit` which of the program's submissions to make; the earlier ones are done. */
 export const submissionVariable = "STORM_LAB_SUBMISSION";
@@ -27,7 +27,7 @@ export async function submitAlone(name: string): Promise<void> {
 function alone(name: string): StormLabError {
   return new StormLabError({
     code: "SL-PROGRAM-ALONE",
-    what: `"${name}" is not submitted: the program is no file`,
+    what: `"${name}" is not submitted: the program is not in a file`,
     why: "its code must be packed for the workers, which load it again",
     hint: "write it into a file: node driver.ts, or npx storm-lab submit driver.ts",
     exitCode: exitCodes.usage,
@@ -39,7 +39,7 @@ function refused(name: string, file: string, code: number | null): StormLabError
     code: "SL-PROGRAM-SUBMIT",
     what: `"${name}" is not submitted`,
     why: `storm-lab submit ${file} ended with ${code ?? "a signal"}; its message is above`,
-    hint: "correct what the message names; to run without a cluster: npx storm-lab local FILE",
+    hint: `correct what the message names; to run without a cluster: npx storm-lab local ${shellWord(file)}`,
     exitCode: exitCodes.refused,
   });
 }

@@ -18,7 +18,7 @@ export function confFromJson(text: string, where: string): Conf {
   } catch (error) {
     throw confJson(where, messageOf(error));
   }
-  if (typeof value !== "object" || value === null || Array.isArray(value)) throw confJson(where, "it is no object");
+  if (typeof value !== "object" || value === null || Array.isArray(value)) throw confJson(where, "it is not an object");
   return Object.freeze(value as Conf);
 }
 

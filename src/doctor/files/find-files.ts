@@ -65,9 +65,9 @@ class Search {
 function noFile(path: string, kind: string | null): StormLabError {
   return new StormLabError({
     code: "SL-DOCTOR-NO-FILE",
-    what: kind === "directory" ? `no zoo.cfg and no storm.yaml lies in ${path}` : `${path} is no zoo.cfg or storm.yaml`,
-    why: kind === null ? "there is no such file" : "these are the files that the doctor reads",
-    hint: "storm-lab doctor conf/zoo.cfg   or the folder that holds it",
+    what: kind === "directory" ? `${path} has no zoo.cfg and no storm.yaml` : `${path} is not a zoo.cfg or storm.yaml`,
+    why: kind === null ? "there is no such file" : "the doctor reads only these two kinds of files",
+    hint: "give the path of such a file or of its folder; storm-lab doctor   alone checks this machine and its clusters",
     exitCode: exitCodes.usage,
   });
 }

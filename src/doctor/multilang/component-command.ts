@@ -53,7 +53,7 @@ function noFile(path: string): StormLabError {
     code: "SL-FILE-MISSING",
     what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
     why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
-    hint: "storm-lab doctor multilang resources/split.py",
+    hint: { en: "give the path of your spout's or bolt's script", zh: "指定你的 spout 或 bolt 脚本的路径" },
     exitCode: exitCodes.usage,
   });
 }

@@ -29,7 +29,7 @@ function noBolt(functionName: string): StormLabError {
     code: "SL-DRPC-TOPOLOGY-EMPTY",
     what: `the DRPC function ${functionName} has no bolt`,
     why: "without a bolt nobody answers its calls",
-    hint: "addBolt(new ExclaimBolt(), 3)",
+    hint: "add your bolt before you create the topology: builder.addBolt(new MyBolt())",
     exitCode: exitCodes.usage,
   });
 }
@@ -40,7 +40,7 @@ function noResult(functionName: string, declared: readonly DeclaredStream[]): St
     code: "SL-DRPC-TOPOLOGY-RESULT",
     what: `the last bolt of the DRPC function ${functionName} declares ${found === "" ? "no stream" : found}`,
     why: "it must declare exactly one stream with two fields: the request id, then the result",
-    hint: 'declarer.declare(["id", "result"])',
+    hint: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
     exitCode: exitCodes.usage,
   });
 }

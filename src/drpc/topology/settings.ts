@@ -16,7 +16,7 @@ export function noServers(functionName: string): StormLabError {
     code: "SL-DRPC-TOPOLOGY-SERVERS",
     what: `the spout of the DRPC function ${functionName} has no server to fetch calls from`,
     why: "No DRPC servers configured for topology: drpc.servers is set neither in its conf nor in storm.yaml",
-    hint: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); here alone: new LocalDRPC()',
+    hint: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
     exitCode: exitCodes.usage,
   });
 }

@@ -157,13 +157,13 @@ function handshakeIn(message: unknown): Handshake {
   const { conf, context, pidDir } = (message ?? {}) as Partial<Handshake>;
   const isWhole = typeof pidDir === "string" && typeof conf === "object" && typeof context?.componentid === "string";
   if (isWhole) return message as Handshake;
-  throw wrongTalk(`the first message is no handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`);
+  throw wrongTalk(`the first message is not a handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`);
 }
 
 const shownMax = 200;
 
 function notUnderstood({ message, text }: NoMessage): StormLabError {
-  return wrongTalk(`standard input had what is no message (${message}): ${text.slice(0, shownMax)}`);
+  return wrongTalk(`standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`);
 }
 
 function wrongTalk(what: string): StormLabError {

@@ -23,7 +23,7 @@ export async function withPeerBlob<T>(
   use: (blob: PeerBlob) => Promise<T>,
 ): Promise<T> {
   const peer = parseNimbusInfo(nimbusId);
-  if (peer === null) throw damaged(`"${nimbusId}" is no nimbus`);
+  if (peer === null) throw damaged(`a blob cannot be copied from "${nimbusId}": this is not the address of a nimbus`);
   const { host, port } = peer;
   await using client = await connectThrift({
     runtime,
@@ -44,7 +44,7 @@ export async function withPeerBlob<T>(
       yield chunk;
     }
     if (checksum.value !== version)
-      throw damaged(`${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`);
+      throw damaged(`the blob ${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`);
   }
   // The connection closes when this function returns, so `use` is awaited here.
   return await use({ meta: settable, checksum: version, chunks: chunks() });

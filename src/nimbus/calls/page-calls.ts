@@ -143,7 +143,9 @@ async function componentPage(
   const isSpout = topology.spouts.has(componentId);
   if (!isSpout && !topology.bolts.has(componentId)) {
     const known = [...topology.spouts.keys(), ...topology.bolts.keys()].filter((each) => !isSystemId(each));
-    throw NotAliveException.error({ msg: `${componentId} is no component of ${id}, which has: ${known.join(", ")}` });
+    throw NotAliveException.error({
+      msg: `${componentId} is not a component of ${id}, which has: ${known.join(", ")}`,
+    });
   }
   const kind = isSpout ? "SPOUT" : "BOLT";
   const beats = view.beats.filter((beat) => beat.componentId === componentId);

@@ -200,8 +200,8 @@ function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly 
     throw new StormLabError({
       code: "SL-TRIDENT-GUARANTEE",
       what: `a transactional state${name === undefined ? "" : ` (${name})`} is written from the stream "${source.streamId}"`,
-      why: "its spout may repeat a batch with other tuples, but such a state does not count them",
-      hint: "use an opaque state",
+      why: "its spout is opaque: it may repeat a batch with other tuples, but such a state would not count them",
+      hint: "use an opaque state, or a transactional spout",
       exitCode: exitCodes.usage,
     });
   }

@@ -178,7 +178,7 @@ function halfCommitted<T>(name: string, { txid, partitions }: Note<T>, now: numb
     code: "SL-TRIDENT-PARTITIONS",
     what: `the state "${name}" has transaction ${txid} in some of its ${partitions} partitions, and now there are ${now}`,
     why: "only the earlier partitions know which keys are not counted yet",
-    hint: `start the topology once with ${partitions} tasks there, or use an opaque state`,
+    hint: `run the topology once with ${partitions} tasks for this state, then change their number; or use an opaque state`,
     exitCode: exitCodes.refused,
   });
 }

@@ -87,7 +87,7 @@ export function wrongValues(fields: readonly string[], values: unknown): StormLa
     code: "SL-EMIT-VALUES",
     what: `an operation of a Trident stream emitted ${JSON.stringify(values)}`,
     why: `it must emit a list with one value for each of its fields: ${fields.join(", ") || "none"}`,
-    hint: "correct the emit, or the names after the function",
+    hint: "correct the emit, or the list of output fields that follows the function, as in each(…)",
     exitCode: exitCodes.refused,
   });
 }

@@ -12,7 +12,7 @@ export const thriftErrorCodes: ErrorCodes = {
   },
   "SL-THRIFT-VALUE": {
     meaning: "A value does not fit its Thrift field: it is missing, of another type, or out of range.",
-    hint: "Report it with the command that led to it: the fault is storm-lab's own.",
+    hint: "This is a mistake in storm-lab. Report it with the command that led to it.",
     zh: {
       meaning: "要写成 Thrift 的值与字段不符：缺少、类型不对，或超出范围。",
       hint: "把引起它的命令报告给我们：这是 storm-lab 自己的错误。",

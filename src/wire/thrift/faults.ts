@@ -16,7 +16,7 @@ export function thriftValueFault(where: string, detail: string): StormLabError {
     code: "SL-THRIFT-VALUE",
     what: `A value cannot be written as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
     why: "The program made a value that its own description of Storm's structs does not allow.",
-    hint: "Report it with the command that led to it: the fault is storm-lab's own.",
+    hint: "This is a mistake in storm-lab. Report it with the command that led to it.",
   });
 }
 

@@ -48,13 +48,13 @@ export function threadsUnused(componentIds: readonly string[], why: StormLabErro
   return new StormLabError({
     code: "SL-THREADS-UNUSED",
     what: {
-      en: `${who} computes, but its executors share one core`,
-      zh: `${who} 是计算密集的，但它的 executor 共用一个核`,
+      en: `${who} needs much processor time, but its executors must share one thread`,
+      zh: `${who} 是计算密集的，但它的 executor 只能共用一个线程`,
     },
     why,
     hint: {
-      en: `remove this cause, or set ${threadsKey} in the topology's conf; 1 keeps one thread`,
-      zh: `消除这个原因，或在 topology 的 conf 里设置 ${threadsKey}；设为 1 则保持一个线程`,
+      en: `change that in your code; or set ${threadsKey} in the topology's conf: 1 ends this warning`,
+      zh: `在代码里改掉这一点，或在 topology 的 conf 里设置 ${threadsKey}：设为 1 就不再有这条警告`,
     },
   });
 }
@@ -72,8 +72,8 @@ export function variableWarning(variable: string): StormLabError {
     what: copiedVariable(variable),
     why: { en: "every thread loads the topology's modules for itself", zh: "每个线程各自加载 topology 的模块" },
     hint: {
-      en: `keep the value in the component, or set ${threadsKey} to 1`,
-      zh: `把这个值放进组件里，或把 ${threadsKey} 设为 1`,
+      en: `if tasks must share its value, set ${threadsKey} to 1 in the topology's conf; else make it a member of the component`,
+      zh: `如果各个 task 必须共用它的值，在 topology 的 conf 里把 ${threadsKey} 设为 1；否则把它改成组件的成员`,
     },
   });
 }

@@ -11,25 +11,28 @@ interface ClientErrorText {
 export const zooKeeperClientErrorCodes = {
   "SL-ZK-NO-NODE": {
     meaning: "The node does not exist: nobody has created it, or it was deleted.",
-    hint: "`storm-lab zk ls PARENT` lists the nodes under its parent.",
-    zh: { meaning: "节点不存在：没有人创建过，或已被删除。", hint: "用 storm-lab zk ls PARENT 看它的父节点里有什么。" },
+    hint: "Check the path: `storm-lab zk ls / -R` lists all nodes. With -p, zk create makes missing parents.",
+    zh: {
+      meaning: "节点不存在：没有人创建过，或已被删除。",
+      hint: "检查路径：storm-lab zk ls / -R 会列出所有节点。zk create 加上 -p 会创建缺少的父节点。",
+    },
   },
   "SL-ZK-NODE-EXISTS": {
     meaning: "The node exists already: somebody created it before.",
-    hint: "Set its data instead, or delete it first.",
-    zh: { meaning: "节点已经存在：之前有人创建过。", hint: "改为设置它的数据，或先删除它。" },
+    hint: "Choose another path, or change the node's data with zk set.",
+    zh: { meaning: "节点已经存在：之前有人创建过。", hint: "换一个路径，或用 zk set 修改这个节点的数据。" },
     exitCode: exitCodes.conflict,
   },
   "SL-ZK-NOT-EMPTY": {
     meaning: "A node with children cannot be deleted.",
-    hint: "Delete its children first.",
-    zh: { meaning: "有子节点的节点不能删除。", hint: "先删除它的子节点。" },
+    hint: "Delete its children first, or add -r to zk delete.",
+    zh: { meaning: "有子节点的节点不能删除。", hint: "先删除它的子节点，或给 zk delete 加上 -r。" },
     exitCode: exitCodes.conflict,
   },
   "SL-ZK-BAD-VERSION": {
     meaning: "Somebody changed the node since its version was read.",
-    hint: "Read it again, then retry with its new version.",
-    zh: { meaning: "读取版本之后，有人改过这个节点。", hint: "重新读取，再用新的版本号重试。" },
+    hint: "Read its version again, for example with zk stat, then retry with that version.",
+    zh: { meaning: "读取版本之后，有人改过这个节点。", hint: "重新读取版本号（例如用 zk stat），再用这个版本号重试。" },
     exitCode: exitCodes.conflict,
   },
   "SL-ZK-EPHEMERAL-CHILDREN": {
@@ -76,8 +79,8 @@ export const zooKeeperClientErrorCodes = {
   },
   "SL-ZK-NO-WATCHER": {
     meaning: "This client has set no such watch on the node.",
-    hint: "Nothing needs to be removed.",
-    zh: { meaning: "这个客户端没有在节点上设过这样的 watch。", hint: "没有需要移除的。" },
+    hint: "You need not do anything: a watch that has fired is gone already.",
+    zh: { meaning: "这个客户端没有在节点上设过这样的 watch。", hint: "不需要做什么：已经触发过的 watch 会自动消失。" },
   },
   "SL-ZK-QUOTA": {
     meaning: "The node or one above it has a quota, and this would exceed it.",
@@ -166,10 +169,10 @@ export const zooKeeperClientErrorCodes = {
   },
   "SL-ZK-CONNECT-STRING": {
     meaning: "Servers are listed as host:port,host:port. A root may follow, such as /app.",
-    hint: "For example 127.0.0.1:2181,127.0.0.1:2182.",
+    hint: "Write them like this: 127.0.0.1:2181,127.0.0.1:2182",
     zh: {
       meaning: "服务器要写成 主机:端口,主机:端口；后面可以加一个根路径，例如 /app。",
-      hint: "例如 127.0.0.1:2181,127.0.0.1:2182。",
+      hint: "这样写：127.0.0.1:2181,127.0.0.1:2182",
     },
     exitCode: exitCodes.usage,
   },

@@ -5,7 +5,7 @@ import { clientError } from "./client-errors.ts";
 export function checkPath(path: string, sequential = false): void {
   const whole = sequential ? `${path}1` : path;
   const why = fault(whole);
-  if (why !== null) throw clientError("SL-ZK-BAD-ARGUMENTS", `"${path}" is no ZooKeeper path: ${why}`);
+  if (why !== null) throw clientError("SL-ZK-BAD-ARGUMENTS", `"${path}" is not a ZooKeeper path: ${why}`);
 }
 
 function fault(path: string): string | null {

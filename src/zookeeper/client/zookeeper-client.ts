@@ -346,7 +346,7 @@ function listenForAbort(pending: Pending, signal: AbortSignal): void {
 }
 
 function aborted(what: string): Error {
-  return clientError("SL-ZK-ABORTED", `${what} was given up`);
+  return clientError("SL-ZK-ABORTED", `a call to ZooKeeper was cancelled: ${what}`);
 }
 
 function expired(request: ClientRequest): Error {

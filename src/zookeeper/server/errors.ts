@@ -50,7 +50,7 @@ export function noSnapshot(dataDir: string, isWhole: boolean): StormLabError {
     what: `No snapshot found in ${dataDir}, but there are log entries. Something is broken!`,
     why: isWhole
       ? "every data folder has a snapshot from the start. This one is missing, but the logs hold all data"
-      : "every data folder has a snapshot from the start. This one's are missing, and with them all data older than the logs",
+      : "every data folder has a snapshot from the start. Here all snapshots are missing, and with them all data older than the logs",
     hint: isWhole
       ? "put the snapshot.* files back, or set snapshot.trust.empty=true for one start, to read only the logs"
       : `nothing was changed: put the snapshot.* files back into ${dataDir}, for example from a backup`,

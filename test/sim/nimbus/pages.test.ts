@@ -148,7 +148,7 @@ describe("pages", () => {
       stage.call((calls) =>
         calls.getComponentPageInfo({ topology_id: id, component_id: "nope", window: "600", is_include_sys: false }),
       ),
-      /nope is no component of wc-.*which has: sentences, count, split/,
+      /nope is not a component of wc-.*which has: sentences, count, split/,
     );
 
     const supervisor = await stage.call((calls) => calls.getSupervisorPageInfo({ id: "s1", is_include_sys: true }));

@@ -282,7 +282,7 @@ describe("with nothing set", () => {
       await working.stage.until(() => working.homes.size === 3, "every task");
       assert.deepEqual([working.threadsOfWork, working.record.fails], [threads, []]);
       assert.equal(worker.process.threads.length, new Set(threads).size - 1);
-      assert.equal(working.stage.said("share one core"), scene.item !== undefined);
+      assert.equal(working.stage.said("must share one thread"), scene.item !== undefined);
     });
   }
 

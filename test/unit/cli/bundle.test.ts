@@ -29,7 +29,7 @@ describe("a bundle", () => {
   it("is refused when it was cut off, wherever", () => {
     const whole = bundle(contents);
     for (const length of [0, 10, whole.length >> 1, whole.length - 1])
-      refused(whole.subarray(0, length), /no whole gzip file/);
+      refused(whole.subarray(0, length), /not a complete gzip file/);
     const tar = tarOf(contents, contents);
     for (const length of [512, 1500, tar.length - 1024]) assert.equal(readTar(tar.subarray(0, length)), null);
   });

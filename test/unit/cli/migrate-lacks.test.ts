@@ -25,6 +25,9 @@ it("a key that storm-lab refuses stops a migration to storm-lab only", async () 
 
 it("a limit of the new nimbus stops it, too", async () => {
   const limit = { "nimbus.slots.perTopology": 2 };
-  assert.match(`${await lackWith({ "topology.workers": 3 }, limit)}`, /^SL-MIGRATE-LACKS nimbus would refuse it/);
+  assert.match(
+    `${await lackWith({ "topology.workers": 3 }, limit)}`,
+    /^SL-MIGRATE-LACKS the new nimbus would refuse the topology/,
+  );
   assert.equal(await lackWith({ "topology.workers": 2 }, limit), null);
 });

@@ -200,7 +200,7 @@ describe("a usage error", () => {
     [["local", "t.ts", "--pace", "slow"], /Allowed choices are classroom, storm/, /^storm-lab local --help$/],
     [["-o", "xml", "local", "t.ts"], /Allowed choices are text, json, ndjson/, /^storm-lab local --help$/],
     [["--verbos", "local", "t.ts"], /unknown option '--verbos'/, /^--verbose /],
-    [["zk"], /say which one/, /^storm-lab zk --help$/],
+    [["zk"], /storm-lab zk needs a subcommand/, /^storm-lab zk --help$/],
   ];
   for (const [words, what, hint] of cases) {
     it(`is what "storm-lab ${words.join(" ")}" gives`, async () => {

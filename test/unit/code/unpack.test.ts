@@ -71,7 +71,7 @@ describe("an archive", () => {
     await assertRefused(zip(new Map([...files].filter(([path]) => path !== topology))), /topology\.mjs is missing/);
     await assertRefused(zip(new Map([...files, ["resources/b.mjs", other]])), /b\.mjs was not packed/);
     const manifest = "resources/storm-lab.json";
-    await assertRefused(zip(new Map([...files, [manifest, bytes("{")]])), /is no JSON/);
+    await assertRefused(zip(new Map([...files, [manifest, bytes("{")]])), /is not JSON/);
     await assertRefused(zip(new Map([...files, [manifest, bytes('{ "version": 2 }')]])), /has a wrong "entry"/);
     const newer = zip(new Map([...files, [manifest, bytes('{ "version": 3 }')]]));
     await assert.rejects(unpacked(newer), { code: "SL-CODE-VERSION" });

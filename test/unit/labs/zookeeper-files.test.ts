@@ -58,7 +58,7 @@ describe("the check of three configurations written by hand", () => {
 
   it("names a mistyped key with its file and line", async () => {
     const told = await withChange("8002/zoo.cfg", (text) => text.replace("clientPort", "clientport"));
-    assert.equal(told, '8002/zoo.cfg, line 5: "clientport" is no key of ZooKeeper');
+    assert.equal(told, '8002/zoo.cfg, line 5: "clientport" is not a key of ZooKeeper');
   });
 
   it("names a myid that is missing, wrong, or another's", async () => {

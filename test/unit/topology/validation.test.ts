@@ -129,10 +129,10 @@ test("SL-COMPONENT-KIND", () => {
   for (const [spout, got] of [
     [new SplitBolt(), "a rich-bolt"],
     [new SinkBolt(), "a basic-bolt"],
-    [{}, "something that is no spout and no bolt"],
-    [undefined, "something that is no spout and no bolt"],
-    [null, "something that is no spout and no bolt"],
-    [() => 7, "something that is no spout and no bolt"],
+    [{}, "something that is neither a spout nor a bolt"],
+    [undefined, "something that is neither a spout nor a bolt"],
+    [null, "something that is neither a spout nor a bolt"],
+    [() => 7, "something that is neither a spout nor a bolt"],
   ] as const) {
     assertRefused(
       built((builder) => builder.setSpout("a", spout as unknown as SpoutComponent)),
@@ -262,7 +262,7 @@ test("SL-STREAM-DECLARED", () => {
       declaring((declarer) => declarer.declare(fields as unknown as string[])),
       {
         ...rest,
-        what: /^stream "default" of component "spout" is declared with .*, which is no list of field names$/,
+        what: /^stream "default" of component "spout" is declared with .*, which is not a list of field names$/,
         hint: fields === "word" ? 'write a list: declare(["word"])' : rest.hint,
       },
     );

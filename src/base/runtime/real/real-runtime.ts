@@ -109,8 +109,8 @@ const absentLinks: Links = {
 function linksAbsent(): StormLabError {
   return new StormLabError({
     code: "SL-LINKS-ABSENT",
-    what: "This process has no message links.",
+    what: "This process cannot exchange tuples with other workers.",
     why: "This process was started without ZeroMQ.",
-    hint: "Give realRuntime the links of transport's zeromqLinks().",
+    hint: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
   });
 }

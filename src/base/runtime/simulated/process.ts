@@ -204,7 +204,7 @@ function uncaughtError(label: string, nowUs: number, cause: unknown): StormLabEr
     code: "SL-SIM-UNCAUGHT",
     what: `${label} ended by an error at ${(nowUs / 1000).toFixed(3)} ms that nothing caught: ${message}`,
     why: "A callback threw, or the promise of the program's main was rejected.",
-    hint: 'Repair it, or give the world uncaught: "end the process" where such deaths are part of the test.',
+    hint: 'Correct the code that threw. If the test expects this, make the simulated world with { uncaught: "end the process" }.',
     cause,
   });
 }

@@ -305,7 +305,7 @@ function noSuchProgram(name: string) {
 function missedDeadline(what: string, nowMs: number, seed: number) {
   return {
     code: "SL-SIM-DEADLINE",
-    what: `At ${nowMs.toFixed(3)} ms of virtual time this had not come about: ${what} (seed ${seed}).`,
+    what: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,
     why: "The deadline passed, or nothing was left that could happen.",
     hint: "Run the seed again with a timeline to see what happened instead.",
   };

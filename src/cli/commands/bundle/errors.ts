@@ -1,5 +1,5 @@
 /** The errors of `storm-lab bundle`. */
-import { exitCodes, StormLabError, shellWord } from "../../../base/index.ts";
+import { exitCodes, StormLabError } from "../../../base/index.ts";
 import type { Text } from "../../../language/index.ts";
 
 export function damaged(file: string, why: string): StormLabError {
@@ -56,7 +56,7 @@ export function needless(executable: string): StormLabError {
       en: "you can copy this file; only an installed package needs a bundle",
       zh: "直接复制这个文件即可；只有用 npm 安装的 storm-lab 才需要打包",
     },
-    hint: `cp ${shellWord(executable)} /media/stick/`,
+    hint: { en: `copy ${executable} to the other machines`, zh: `把 ${executable} 复制到其他机器上` },
     exitCode: exitCodes.usage,
   });
 }

@@ -81,7 +81,7 @@ function unpacked(file: string, archive: Uint8Array): Uint8Array {
   try {
     return gunzipSync(archive, { maxOutputLength: bytesMax });
   } catch {
-    throw damaged(file, "it is no whole gzip file");
+    throw damaged(file, "it is not a complete gzip file");
   }
 }
 
@@ -102,7 +102,7 @@ function unreadable(file: string, error: Error): StormLabError {
     code: "SL-BUNDLE-DAMAGED",
     what: `${file} cannot be read: ${error.message}`,
     why: "it is not there, is a folder, or belongs to somebody else",
-    hint: "storm-lab bundle import FILE",
+    hint: "give the path of the archive that bundle export wrote",
     exitCode: exitCodes.usage,
   });
 }

@@ -39,7 +39,7 @@ function stepOf({ id: lab, number, steps }: BoardLab, word: string): { readonly 
 function nothingToSay(): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
-    what: { en: "there is nothing to say", zh: "没有要发送的内容" },
+    what: { en: "class broadcast has nothing to send", zh: "没有要发送的内容" },
     why: { en: "a note, --unlock or --fault is needed", zh: "需要一条消息，或 --unlock，或 --fault" },
     hint: 'storm-lab class broadcast "Break until ten"',
     exitCode: exitCodes.usage,

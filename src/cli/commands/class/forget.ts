@@ -23,7 +23,11 @@ export async function runForget(context: CommandContext, { options }: CommandInp
     if (!stdout.interactive || globals.output !== "text")
       throw needsYes(folders.map((folder) => ({ en: `delete ${folder}`, zh: `删除 ${folder}` })));
     stdout.write(`${folders.join("\n")}\n`);
-    if (!(await confirm(context, say("askForget")))) throw notAgreed("storm-lab class export --to class.csv");
+    if (!(await confirm(context, say("askForget"))))
+      throw notAgreed({
+        en: "storm-lab class export --to class.csv   saves the results first",
+        zh: "storm-lab class export --to class.csv   可以先保存结果",
+      });
   }
   for (const folder of folders) await runtime.fs.remove(folder);
   answer(

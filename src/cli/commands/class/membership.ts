@@ -1,6 +1,6 @@
 /** `storm-lab class join|leave|data` is how a student joins a class, leaves it, and sees the shared data. */
 import { ClassMember, meetingOf } from "../../../../labs/class/index.ts";
-import type { Runtime } from "../../../base/index.ts";
+import { type Runtime, shellWord } from "../../../base/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { askLine, confirm, notAgreed } from "../cluster/confirm.ts";
 import { mayAsk } from "../cluster/wizard.ts";
@@ -20,7 +20,7 @@ export async function runJoin(context: CommandContext, input: CommandInput): Pro
   const asks = mayAsk(context, input) && input.options.name === undefined;
   const usual = known?.name ?? madeUpName(runtime, say);
   const name = asks ? await askLine(context, say("askName"), usual) : String(input.options.name ?? usual);
-  if (name === null) throw notAgreed("storm-lab class join WORD --name NAME");
+  if (name === null) throw notAgreed(`storm-lab class join ${shellWord(String(input.args.word))}`);
   const takesFaults = input.options.faults === true || (asks && (await confirm(context, say("askFaults"))));
   await using member = await ClassMember.join(memberPlace(runtime), { meeting, name, takesFaults });
   await member.sync(syncMs);

@@ -35,7 +35,13 @@ export function memberPlace(runtime: Runtime): MemberPlace {
 export async function joinedClass(runtime: Runtime): Promise<ClassMember> {
   const member = await ClassMember.openLast(memberPlace(runtime));
   if (member !== null) return member;
-  throw noClass({ en: "you are in no class", zh: "你没有加入课堂" }, "storm-lab class join WORD");
+  throw noClass(
+    { en: "you are in no class", zh: "你没有加入课堂" },
+    {
+      en: "join with the word on the teacher's screen: storm-lab class join WORD",
+      zh: "用老师屏幕上的口令加入：storm-lab class join 口令",
+    },
+  );
 }
 
 export function boardLabs(runtime: Runtime, language: Language): Promise<BoardLab[]> {
@@ -52,7 +58,7 @@ export function boardLabs(runtime: Runtime, language: Language): Promise<BoardLa
   );
 }
 
-function noClass(what: Text, hint: string): StormLabError {
+function noClass(what: Text, hint: string | Text): StormLabError {
   const why = {
     en: "the teacher's machine serves a class, the students' machines join it",
     zh: "老师的电脑开放课堂，学生的电脑加入课堂",

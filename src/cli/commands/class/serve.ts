@@ -146,8 +146,10 @@ function cannotListen(host: string, port: number, cause: NetError): StormLabErro
   return new StormLabError({
     code: "SL-CLASS-PORT",
     what: isBusy ? `port ${port} is taken` : `this machine cannot listen at ${host}:${port} (${cause.code})`,
-    why: isBusy ? "class serve runs already, or another program has the port" : "the address is none of this machine",
-    hint: "storm-lab class board   shows the class that runs   or   storm-lab class serve --port 7801",
+    why: isBusy ? "another program listens there" : "the address is not one of this machine, or the port needs root",
+    hint: isBusy
+      ? `storm-lab class serve --port ${port + 1}`
+      : "storm-lab class serve   finds an address and a port itself",
     exitCode: exitCodes.conflict,
     cause,
   });

@@ -104,8 +104,8 @@ async function scaled({ text, source }: ClusterFile, { args }: CommandInput): Pr
     const place = Object.hasOwn(places, what) ? places[what] : undefined;
     if (place === undefined)
       throw badOption("<changes...>", word, {
-        en: `one of ${Object.keys(places).join(", ")}, = and a number, with + or - before it to add or take away`,
-        zh: `${Object.keys(places).join("、")} 之一，加 = 和数字；数字前的 + 或 - 表示增减`,
+        en: `like supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${Object.keys(places).join(", ")}`,
+        zh: ` supervisor=4、supervisor=+1 或 supervisor=-1 这样的形式；角色有 ${Object.keys(places).join("、")}`,
       });
     const number = Number(digits);
     const before = place.now(spec);

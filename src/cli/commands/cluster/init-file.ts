@@ -83,12 +83,12 @@ export function nameTaken(name: string): StormLabError {
 export function nameMissing(name: string): StormLabError {
   return new StormLabError({
     code: "SL-INIT-ANSWER",
-    what: { en: "the answer --name is missing", zh: "缺少 --name" },
+    what: { en: "the new cluster needs a name", zh: "新集群需要一个名字" },
     why: {
       en: `the default name ${name} is taken, and storm-lab cannot ask for another without a terminal`,
       zh: `已经有默认名字 ${name} 的集群，而这里没有终端可以问另一个名字`,
     },
-    hint: `storm-lab init --yes --name ${name}-2`,
+    hint: { en: `add --name ${name}-2 to the same command`, zh: `在同一条命令后加上 --name ${name}-2` },
     exitCode: exitCodes.usage,
   });
 }

@@ -25,7 +25,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const { requireNode, siteOf } = await import("../../../../provision/index.ts");
   const { stdout, stderr, interrupted } = context;
   const line = input.rest.length === 0 ? null : input.rest.join(" ");
-  if (line === null && !(stdout.interactive && process.stdin.isTTY === true)) throw noTerminal();
+  if (line === null && !(stdout.interactive && process.stdin.isTTY === true)) throw noTerminal(String(input.args.node));
   const place = openPlace(context, "ssh");
   const layout = await meantLayout(place, input);
   const node = requireNode(layout, String(input.args.node));
@@ -60,14 +60,14 @@ function ownTerminal(): PersonsTerminal {
   };
 }
 
-function noTerminal(): StormLabError {
+function noTerminal(node: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: { en: "a shell needs a terminal", zh: "shell 需要一个终端" },
     why: { en: "standard input or output is a pipe or a file", zh: "输入或输出不是终端" },
     hint: {
-      en: "storm-lab ssh node2 COMMAND   runs one command there",
-      zh: "storm-lab ssh node2 命令   在那里运行一行命令",
+      en: `name one command to run there, such as: storm-lab ssh ${node} hostname`,
+      zh: `指定要在那里运行的命令，例如：storm-lab ssh ${node} hostname`,
     },
     exitCode: exitCodes.usage,
   });

@@ -6,6 +6,7 @@ import {
   messageOf,
   type Runtime,
   StormLabError,
+  shellWord,
 } from "../../../base/index.ts";
 import { type LoadedComponent, loadComponent } from "../../../code/index.ts";
 import { inModuleScope } from "../../../executor/index.ts";
@@ -47,7 +48,7 @@ export async function runComponent(context: CommandContext, { file, id, args }: 
     const handshake = await parent.handshake();
     if (handshake !== null) await parent.greet(handshake);
     if (loaded instanceof NotLoaded) throw loadError(loaded.thrown, id, handshake);
-    if (handshake === null) throw nobodyTalks();
+    if (handshake === null) throw nobodyTalks(shellWord(file));
     const { component, inAuthorsWords, ...places } = loaded;
     const words = errorWords(inAuthorsWords);
     author.run = new ComponentProcess({ runtime, parent, handshake, component, places, words });
@@ -138,7 +139,7 @@ function textOf(thrown: unknown): string {
   return [message, ...(trace.length > 0 ? trace.map((frame) => `    ${frame}`) : [why])].join("\n");
 }
 
-function nobodyTalks(): StormLabError {
+function nobodyTalks(file: string): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-ALONE",
     what: {
@@ -149,7 +150,10 @@ function nobodyTalks(): StormLabError {
       en: "Storm's ShellSpout and ShellBolt start this command, and tell it over standard input what to do",
       zh: "这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动，并从标准输入接收指令",
     },
-    hint: { en: "to run the whole topology: storm-lab local FILE", zh: "运行整个 topology：storm-lab local 文件" },
+    hint: {
+      en: `to run the whole topology: storm-lab local ${file}`,
+      zh: `运行整个 topology：storm-lab local ${file}`,
+    },
     exitCode: exitCodes.usage,
   });
 }

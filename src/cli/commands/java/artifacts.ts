@@ -53,11 +53,7 @@ function artifactOf(word: string): Artifact {
     version === undefined ||
     without.some((parts) => parts.group === undefined)
   )
-    throw badOption(
-      "--artifacts",
-      word,
-      "GROUP:ARTIFACT:VERSION, and ^GROUP:ARTIFACT for each that shall not come along",
-    );
+    throw badOption("--artifacts", word, "GROUP:ARTIFACT:VERSION, then ^GROUP:ARTIFACT for each dependency to exclude");
   return {
     ...{ group, artifact, version },
     ...(type === undefined ? {} : { type }),

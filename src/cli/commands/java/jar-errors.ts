@@ -16,7 +16,7 @@ export function refuseJarsOptions(options: Readonly<Record<string, unknown>>, fi
     if (options[option] === undefined) continue;
     throw new StormLabError({
       code: "SL-COMMAND-VALUE",
-      what: { en: `${flag} is for jars alone`, zh: `${flag} 只用于 jar` },
+      what: { en: `${flag} works only with a jar`, zh: `${flag} 只用于 jar` },
       why: { en: `${basename(file)} is not a Java topology`, zh: `${basename(file)} 不是 Java topology` },
       hint: {
         en: "leave it out; submit uploads the imports of a TypeScript topology and its folder resources/",
@@ -32,14 +32,14 @@ export function notForJars(option: string): StormLabError {
   const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   return new StormLabError({
     code: "SL-COMMAND-VALUE",
-    what: { en: `${flag} says nothing about a jar`, zh: `${flag} 对 jar 不起作用` },
+    what: { en: `${flag} does not work with a jar`, zh: `${flag} 对 jar 不起作用` },
     why: {
       en: "the Java program in it names its topology and submits it by itself",
       zh: "jar 里的 Java 程序自己给 topology 取名并提交",
     },
     hint: {
-      en: `leave it out; write the program's own options after --: storm-lab submit APP.jar CLASS -- ${flag}`,
-      zh: `去掉它；程序自己的选项写在 -- 后面：storm-lab submit APP.jar 类名 -- ${flag}`,
+      en: `leave it out; if it is an option of your program, write it at the end, after two dashes: -- ${flag}`,
+      zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：-- ${flag}`,
     },
     exitCode: exitCodes.usage,
   });
@@ -65,7 +65,7 @@ function noClass(command: JarCommand, jar: string, classes: ReadonlySet<string>)
   const file = basename(jar);
   return new StormLabError({
     code: "SL-JAR-CLASS",
-    what: { en: `no class of ${file} is named`, zh: `没有写明运行 ${file} 的哪个类` },
+    what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
     why: {
       en: "a jar has many classes; one of them submits the topology",
       zh: "jar 里有很多类，其中一个负责提交 topology",

@@ -106,9 +106,11 @@ async function readyCluster(desk: Desk, lab: Lab): Promise<string | null> {
 function needs({ needs: wanted, number }: ClusterLab, name: string, supervisors: number, slots: number): StormLabError {
   return new StormLabError({
     code: "SL-LAB-NEEDS",
-    what: `lab ${number} needs ${wanted.supervisors} supervisors, ${wanted.freeSlots} free slots; ${name} has ${supervisors} and ${slots}`,
+    what:
+      `lab ${number} needs ${wanted.supervisors} supervisors and ${wanted.freeSlots} free slots, ` +
+      `but the cluster ${name} has ${supervisors} and ${slots}`,
     why: "other topologies have the slots, or supervisors are down",
-    hint: `storm-lab lab start ${number} --cluster another   or make room: storm-lab scale supervisor=+1 --cluster ${name}`,
+    hint: `storm-lab scale supervisor=+1 --cluster ${name}   makes room; or: storm-lab lab start ${number} --cluster another`,
     exitCode: exitCodes.preflight,
   });
 }

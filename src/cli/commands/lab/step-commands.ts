@@ -117,11 +117,11 @@ function noAnswer(answer: string, { step }: LabSession): StormLabError {
         ? "this step asks for no prediction"
         : answer === ""
           ? "this step asks for your prediction"
-          : `${answer} is none of ${choices}`,
+          : `${answer} is not one of the answers ${choices}`,
     why:
       choices === ""
-        ? `step ${step.id} is one to ${step.kind}`
-        : "what you expect is kept, and compared with what comes; it is not marked",
+        ? `only some steps ask for one, and the step ${step.id} does not`
+        : "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
     hint:
       choices === "" ? "storm-lab lab show" : `storm-lab lab predict ${step.choices?.[0]}   or another of ${choices}`,
     exitCode: exitCodes.usage,

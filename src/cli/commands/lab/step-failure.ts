@@ -51,10 +51,13 @@ export async function stepFailure(context: CommandContext, input: CommandInput):
 function noRun(path: string): StormLabError {
   return new StormLabError({
     code: "SL-STEP-RECORD",
-    what: { en: `there is no ${path}`, zh: `没有 ${path}` },
+    what: {
+      en: `there is no failed run to step through: ${path} is missing`,
+      zh: `没有可以单步查看的失败运行：缺少 ${path}`,
+    },
     why: {
-      en: "a lab writes this file when your code breaks a promise in a run",
-      zh: "你的代码在某次运行中违反保证时，实验才会写出这个文件",
+      en: "a lab writes this file when your code fails one of its checks",
+      zh: "你的代码没有通过某项检查时，实验才会写出这个文件",
     },
     hint: "storm-lab lab check",
     exitCode: exitCodes.usage,

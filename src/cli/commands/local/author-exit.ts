@@ -8,7 +8,7 @@ export function authorExit(exitCode: number): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-DIED",
     what: {
-      en: `code of the topology ended the process with exit code ${exitCode}, and the run with it`,
+      en: `the topology's code ended the process with exit code ${exitCode}, so the run is over`,
       zh: `topology 的代码以退出码 ${exitCode} 结束了进程，运行也随之结束`,
     },
     why:
@@ -16,7 +16,7 @@ export function authorExit(exitCode: number): StormLabError {
         ? { en: `process.exit was called ${trace[0]}`, zh: `process.exit 被调用：${trace[0]}` }
         : { en: "it called process.exit", zh: "它调用了 process.exit" },
     hint: {
-      en: "throw an error instead; a spout that has nothing left says collector.exhausted()",
+      en: "throw an error instead; a spout that has nothing left calls collector.exhausted()",
       zh: "改为抛出错误；spout 数据发完时应调用 collector.exhausted()",
     },
     exitCode: exitCodes.refused,

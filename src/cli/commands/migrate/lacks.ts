@@ -32,7 +32,11 @@ export async function lackOf(migration: Migration, running: RunningTopology): Pr
   } catch (error) {
     if (isStormLabError(error) && lacks.has(error.code)) return error;
     if (!InvalidTopologyException.is(error)) throw error;
-    const words = { what: "nimbus would refuse it", why: error.message, hint: "change it, and submit it again" };
+    const words = {
+      what: "the new nimbus would refuse the topology",
+      why: error.message,
+      hint: "change it, and submit it again",
+    };
     return new StormLabError({ code: "SL-MIGRATE-LACKS", ...words, exitCode: exitCodes.unsupported });
   }
 }

@@ -72,7 +72,7 @@ export function interrupted(): StormLabError {
   return new StormLabError({
     code: "SL-MIGRATE-INTERRUPTED",
     what: { en: "the migration was interrupted", zh: "迁移被中断" },
-    why: { en: "Ctrl-C, or SIGTERM", zh: "Ctrl-C 或 SIGTERM" },
+    why: { en: "somebody pressed Ctrl-C, or sent SIGTERM", zh: "有人按了 Ctrl-C，或发送了 SIGTERM" },
     hint: { en: "run the same command again", zh: "再运行同一条命令" },
     exitCode: exitCodes.interrupted,
   });

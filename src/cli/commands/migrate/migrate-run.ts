@@ -116,7 +116,7 @@ async function agree(context: CommandContext, name: string, to: Engine): Promise
   if (!stdout.interactive || globals.output !== "text")
     throw needsYes([migrateText("summary", { name, engine: titles[to] })]);
   if (await confirm(context, commandSay(context)("goOn"))) return;
-  throw notAgreed({ en: "with --yes it does not ask", zh: "加上 --yes 就不再询问" });
+  throw notAgreed({ en: "run the command again and answer y, or add --yes", zh: "再运行一次并回答 y，或加上 --yes" });
 }
 
 function isAsked({ stdout, globals }: CommandContext, { options }: CommandInput): boolean {

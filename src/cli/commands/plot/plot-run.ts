@@ -57,7 +57,7 @@ function wrongOption(option: string, value: string, example: string): StormLabEr
       en: "the file must end in .png or .svg and be writable, and the minutes must be a number above 0",
       zh: "文件必须以 .png 或 .svg 结尾并且可写，分钟数必须大于 0",
     },
-    hint: `${option} ${example}`,
+    hint: { en: `write it like this: ${option} ${example}`, zh: `这样写：${option} ${example}` },
     exitCode: exitCodes.usage,
   });
 }

@@ -16,7 +16,7 @@ export const AlreadyAliveException = exception("AlreadyAliveException", message,
 export const NotAliveException = exception("NotAliveException", message, {
   code: "SL-STORM-NOT-ALIVE",
   why: "It was killed, or never submitted to this cluster.",
-  hint: "`storm-lab list` shows the names.",
+  hint: "storm-lab list   shows the names of the topologies",
   exitCode: exitCodes.refused,
 });
 
@@ -69,7 +69,7 @@ export const DRPCExecutionException = exception(
   {
     code: "SL-STORM-DRPC-EXECUTION",
     why: "The topology failed the call, or did not answer in time.",
-    hint: "Check that a topology answers this function, and read its workers' logs.",
+    hint: "storm-lab list   shows whether the function's topology runs; storm-lab logs --level error   shows what it threw",
     exitCode: exitCodes.refused,
   },
 );

@@ -315,7 +315,7 @@ function unknownKey(source: string, property: Property): Error {
   const near = nearestKey(withoutPrefix(property.key));
   return configError(
     "SL-ZK-CONFIG-UNKNOWN",
-    `${source}, line ${property.line}: "${property.key}" is no key of ZooKeeper`,
+    `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
     "ZooKeeper would ignore it without a warning",
     near === null ? "remove the line" : `did you mean ${near}? correct or remove the line`,
   );

@@ -129,7 +129,7 @@ describe("a bolt in a process of its own", () => {
       ...{ command: "emit", need_task_ids: false, stream: "longest" },
       ...{ task: 2 ** 32 + 4, anchors: ["1"], tuple: ["a"] },
     });
-    assert.match(String(error?.msg), /named task 2/);
+    assert.match(String(error?.msg), /cannot send to task 2/);
     assert.equal(await side.exitCode(), 11);
   });
 
