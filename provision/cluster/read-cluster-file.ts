@@ -4,8 +4,8 @@ import { parseYaml } from "../../src/conf/index.ts";
 import type { Language, Text } from "../../src/language/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 
-/** Throws SL-CLUSTER-FILE. */
-export async function parseClusterFile(text: string, file: string): Promise<ClusterSpec> {
+/** Throws SL-CLUSTER-FILE. `file` is null if only values of the command line can be wrong. */
+export async function parseClusterFile(text: string, file: string | null): Promise<ClusterSpec> {
   const { checkClusterFile } = await import("./cluster-schema.ts");
   const yaml = parseYaml(text);
   const [fault] = yaml.faults;
@@ -19,10 +19,10 @@ export async function parseClusterFile(text: string, file: string): Promise<Clus
     checked
       .map(({ path, message }) => {
         const { line } = yaml.placeOf(path);
-        return `${file}:${line} ${path.length === 0 ? theFile : path.join(".")} ${message[language]}`;
+        return `${file === null ? "" : `${file}:${line} `}${path.length === 0 ? theFile : path.join(".")} ${message[language]}`;
       })
       .join("; ");
-  throw wrong({ en: told("en", "the file"), zh: told("zh", "文件") });
+  throw (file === null ? wrongOption : wrong)({ en: told("en", "the file"), zh: told("zh", "文件") });
 }
 
 /** Throws SL-CLUSTER-FILE-MISSING and SL-CLUSTER-FILE. */
@@ -59,6 +59,16 @@ function wrong(what: Text): StormLabError {
       en: "correct the line; storm-lab init --yes --print   shows a file with every key explained",
       zh: "改正这一行；storm-lab init --yes --print   打印一份带注释的文件",
     },
+    exitCode: exitCodes.usage,
+  });
+}
+
+function wrongOption(what: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-CLUSTER-FILE",
+    what,
+    why: { en: "the command asks for a value that a cluster cannot have", zh: "命令里给的值不能用于集群" },
+    hint: { en: "correct this value, and run the command again", zh: "改正这个值后再运行" },
     exitCode: exitCodes.usage,
   });
 }

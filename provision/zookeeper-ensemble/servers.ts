@@ -111,8 +111,8 @@ function portBusy(port: number, use: string, cause: NetError): StormLabError {
     },
     why: { en: "another ZooKeeper, or another program, listens there", zh: "那里有另一个 ZooKeeper 或别的程序在监听" },
     hint: {
-      en: "storm-lab zookeeper ensemble --port-base 16000   chooses other ports; or end the other program",
-      zh: "storm-lab zookeeper ensemble --port-base 16000   改用别的端口；或结束那个程序",
+      en: "end the other program; a new ensemble can take other ports: run the command again with --port-base 16000",
+      zh: "结束那个程序；新建的集群也可以换端口：加上 --port-base 16000 再运行",
     },
     exitCode: exitCodes.conflict,
     cause,

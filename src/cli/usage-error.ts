@@ -43,7 +43,7 @@ export function usageError(message: string, isHelp: boolean, names: readonly str
   return new StormLabError({
     code: "SL-USAGE",
     what: isHelp
-      ? { en: `${program} needs a subcommand`, zh: `${program} 需要一个子命令` }
+      ? { en: `${program} needs a subcommand`, zh: `缺少 ${program} 的子命令` }
       : { en: sentence, zh: inChinese(sentence) },
     why: { en: "a word of the command is misspelt, missing or not needed", zh: "命令里有词写错了、漏掉了，或是多余的" },
     hint: way === null ? help : { en: `${way}   or   ${help}`, zh: `${way}   或   ${help}` },

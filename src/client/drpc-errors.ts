@@ -13,7 +13,7 @@ export function noDRPCServer(functionName: string, failures: readonly ServerFail
     code: "SL-DRPC-NO-SERVER",
     what: `no DRPC server answers the call of ${functionName} (${[...reasons.keys()].join(", ")})`,
     why: [...reasons.values()].join("; "),
-    hint: "start one (storm-lab drpc), or name another one: --server HOST:3772, or drpc.servers in storm.yaml",
+    hint: "storm-lab start   starts a stopped one; storm-lab scale drpc=1   adds one; storm-lab drpc --standalone   needs no cluster",
     exitCode: exitCodes.noCluster,
     retriable: true,
     cause: failures.at(-1)?.error,

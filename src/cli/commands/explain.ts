@@ -44,8 +44,8 @@ function explainCode(context: CommandContext, entries: Explanations, asked: stri
       code: "SL-EXPLAIN-UNKNOWN",
       what: { en: `no error has the code ${asked}`, zh: `没有错误码 ${asked}` },
       why: {
-        en: "a code begins with SL- and is written in capitals",
-        zh: "错误码要像错误信息里那样写：SL- 加大写字母",
+        en: "it is misspelt; a code looks like SL-PORT-BUSY",
+        zh: "可能写错了；错误码形如 SL-PORT-BUSY",
       },
       hint: { en: "storm-lab explain   lists them all", zh: "storm-lab explain   会列出全部" },
       exitCode: exitCodes.usage,

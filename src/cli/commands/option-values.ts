@@ -37,8 +37,8 @@ export function badOption(option: string, value: string, wants: string | Text): 
         ? { en: `${option} must be ${wants}`, zh: `${option} 必须是 ${wants}` }
         : { en: `${option} must be ${wants.en}`, zh: `${option} 必须是${wants.zh}` },
     hint: {
-      en: `correct ${option}, and run the command again; add --help to see examples`,
-      zh: `改正 ${option} 后再运行；加上 --help 可以看到示例`,
+      en: "correct this value, and run the command again; add --help to see examples",
+      zh: "改正这个值后再运行；加上 --help 可以看到示例",
     },
     exitCode: exitCodes.usage,
   });

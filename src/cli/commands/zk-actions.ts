@@ -222,12 +222,11 @@ function authOf(text: string): { scheme: string; auth: Buffer } {
 }
 
 function noNode(path: string): StormLabError {
-  const parent = path.slice(0, Math.max(1, path.lastIndexOf("/")));
   return new StormLabError({
     code: "SL-ZK-NO-NODE",
     what: `there is no node ${path}`,
     why: "nobody has created it, or it was deleted",
-    hint: `storm-lab zk ls ${shellWord(parent)}`,
+    hint: "storm-lab zk ls / -R   lists all nodes",
     exitCode: exitCodes.refused,
   });
 }

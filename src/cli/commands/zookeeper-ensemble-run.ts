@@ -200,7 +200,7 @@ function requireSame(found: EnsembleLayout, wanted: EnsembleLayout): void {
 }
 
 function noEnsemble(dir: string, id?: number): StormLabError {
-  const there = `--dir ${shellWord(dir)}`;
+  const there = shellWord(dir);
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-NONE",
     what:
@@ -214,10 +214,10 @@ function noEnsemble(dir: string, id?: number): StormLabError {
     hint:
       id === undefined
         ? {
-            en: `storm-lab zookeeper ensemble ${there}   makes one`,
-            zh: `storm-lab zookeeper ensemble ${there}   会创建一个`,
+            en: `storm-lab zookeeper ensemble --dir ${there}   makes one`,
+            zh: `storm-lab zookeeper ensemble --dir ${there}   会创建一个`,
           }
-        : `storm-lab zookeeper ensemble status ${there}`,
+        : `storm-lab zookeeper ensemble status --dir ${there}`,
     exitCode: exitCodes.noCluster,
   });
 }

@@ -10,10 +10,10 @@ interface ClientErrorText {
 
 export const zooKeeperClientErrorCodes = {
   "SL-ZK-NO-NODE": {
-    meaning: "The node does not exist: nobody has created it, or it was deleted.",
+    meaning: "The node, or its parent, does not exist: nobody has created it, or it was deleted.",
     hint: "Check the path: `storm-lab zk ls / -R` lists all nodes. With -p, zk create makes missing parents.",
     zh: {
-      meaning: "节点不存在：没有人创建过，或已被删除。",
+      meaning: "节点或它的父节点不存在：没有人创建过，或已被删除。",
       hint: "检查路径：storm-lab zk ls / -R 会列出所有节点。zk create 加上 -p 会创建缺少的父节点。",
     },
   },
@@ -132,10 +132,10 @@ export const zooKeeperClientErrorCodes = {
   },
   "SL-ZK-UNREACHABLE": {
     meaning: "No server answers there, or too few of them run for a majority.",
-    hint: "storm-lab doctor   looks for the cause; for a ZooKeeper of your own: storm-lab doctor zoo.cfg.",
+    hint: "storm-lab up   makes or starts a cluster; if yours runs, storm-lab doctor   looks for the cause",
     zh: {
       meaning: "没有服务器应答，或运行中的服务器没有过半数。",
-      hint: "用 storm-lab doctor 查找原因；如果是你自己搭建的 ZooKeeper，用 storm-lab doctor zoo.cfg。",
+      hint: "用 storm-lab up 创建或启动集群；如果集群已在运行，用 storm-lab doctor 查找原因。",
     },
     exitCode: exitCodes.noCluster,
     retriable: true,

@@ -70,7 +70,7 @@ async function unreadable(runtime: Runtime, path: string, error: unknown): Promi
       : "the server needs a configuration file",
     hasSample
       ? `cp ${sample} ${path}`
-      : "write a zoo.cfg with tickTime, dataDir and clientPort, or name another with --config",
+      : "name yours with --config; or: storm-lab zookeeper ensemble --servers 1   writes one and starts the server",
   );
 }
 

@@ -112,5 +112,6 @@ async function scaled({ text, source }: ClusterFile, { args }: CommandInput): Pr
     const after = sign === "+" ? before + number : sign === "-" ? before - number : number;
     edited = editClusterFile(edited, place.path, after);
   }
+  await parseClusterFile(edited, null);
   return edited;
 }

@@ -68,7 +68,7 @@ async function takeDown(
     const site = await provision.siteToRemove(place, name);
     const plan = await site.planDown(keepData);
     if (options.dryRun === true) return showPlan(context, plan);
-    if (!keepData && options.yes !== true) await confirmRemoval(context, plan);
+    if (!keepData && options.yes !== true) await confirmRemoval(context, plan, name);
     const lines = new StepLines(context);
     const memory = keepData ? null : await (await import("./shared-memory.ts")).sharedMemory(context, place, name);
     await site
@@ -80,10 +80,9 @@ async function takeDown(
   });
 }
 
-async function confirmRemoval(context: CommandContext, plan: Plan): Promise<void> {
-  const { stepsOf } = await import("../../../../provision/index.ts");
+async function confirmRemoval(context: CommandContext, plan: Plan, name: string): Promise<void> {
   if (!context.stdout.interactive || context.globals.output !== "text")
-    throw needsYes(stepsOf(plan).map(({ text }) => text));
+    throw needsYes([{ en: `remove the cluster ${name} with its data`, zh: `删除集群 ${name} 和它的数据` }]);
   (await import("./steps.ts")).showPlan(context, plan);
   if (await confirm(context, commandSay(context)("remove"))) return;
   throw notAgreed({

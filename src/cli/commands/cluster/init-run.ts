@@ -69,7 +69,7 @@ async function create(
   { file, names, given }: Asked,
 ): Promise<number> {
   const asked = answersWith(newDraft.start, given);
-  await parseClusterFile(newDraft.fileOf(asked), "init");
+  await parseClusterFile(newDraft.fileOf(asked), null);
   const writes = asked.ending !== "print";
   if (writes) await requireWritable(place, resolve(file));
   if (given.name !== undefined && names.includes(given.name) && writes) throw nameTaken(given.name);

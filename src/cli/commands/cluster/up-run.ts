@@ -132,8 +132,7 @@ async function wantedCluster(place: Place, input: CommandInput): Promise<{ name:
   const { options } = input;
   const named = namedCluster(input);
   const base = await fileMeant(place, named, options.file === undefined ? null : resolve(String(options.file)));
-  const known = base.source ?? String(options.file ?? "cluster.yaml");
-  const spec = await parseClusterFile(base.text, known);
+  const spec = await parseClusterFile(base.text, base.source ?? String(options.file ?? "cluster.yaml"));
   const name = named ?? spec.name;
   const edits: Array<[readonly string[], unknown]> = [];
   if (name !== spec.name) edits.push([["name"], name]);
@@ -148,8 +147,7 @@ async function wantedCluster(place: Place, input: CommandInput): Promise<{ name:
     edits.push([["prometheus"], canRun ? "server" : "file"]);
   }
   const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
-  // The edited text is checked again. Errors use the file name that the user knows.
-  await parseClusterFile(text, known);
+  await parseClusterFile(text, null);
   return { name, file: edits.length === 0 ? base : { text, source: base.source, isEdited: true } };
 }
 

@@ -120,7 +120,7 @@ function noAnswer(answer: string, { step }: LabSession): StormLabError {
           : `${answer} is not one of the answers ${choices}`,
     why:
       choices === ""
-        ? `only some steps ask for one, and the step ${step.id} does not`
+        ? "only some steps of a lab ask for one"
         : "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
     hint:
       choices === "" ? "storm-lab lab show" : `storm-lab lab predict ${step.choices?.[0]}   or another of ${choices}`,

@@ -49,7 +49,7 @@ export const labWords = {
   },
   answer: { en: "then     storm-lab lab predict {choices}", zh: "然后     storm-lab lab predict {choices}" },
   keysDone: { en: "Enter next · q quit", zh: "回车 下一步 · q 退出" },
-  keysWait: { en: "h hint · q quit · looks by itself", zh: "h 提示 · q 退出 · 自动检查" },
+  keysWait: { en: "h hint · q quit · checked automatically", zh: "h 提示 · q 退出 · 自动检查" },
   keysPredict: { en: "{choices} your prediction · h hint · q quit", zh: "{choices} 你的预测 · h 提示 · q 退出" },
   left: {
     en: "Your place is kept: storm-lab lab start goes on here. What runs stays up.",

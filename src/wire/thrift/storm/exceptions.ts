@@ -30,7 +30,7 @@ export const AuthorizationException = exception("AuthorizationException", messag
 export const InvalidTopologyException = exception("InvalidTopologyException", message, {
   code: "SL-STORM-INVALID-TOPOLOGY",
   why: "Nimbus checks each topology and its configuration, and found a mistake.",
-  hint: "Correct what the message names, and submit again.",
+  hint: "Correct what the message names, and run the command again.",
   exitCode: exitCodes.refused,
 });
 
