@@ -9,9 +9,8 @@ export function dashboardPage(): string {
 
 Made by \`npm run docs\` from the sources.
 
-\`storm-lab dashboard\` follows a cluster in the terminal: the one that \`--cluster\` names, or the only one there is. It
-reads the [ui daemon](ui.md):
-its event stream at all times, and once a second what the open view shows. Leaving it changes nothing; the cluster stays up.
+\`storm-lab dashboard\` shows a cluster live in the terminal. If you have several clusters, choose one with \`--cluster\`. The dashboard
+follows the event stream of the [ui daemon](ui.md), and refreshes the open view once a second. When you quit, the cluster stays up.
 
 \`\`\`
  storm-lab › classroom › word-count › graph                              ● live
@@ -27,10 +26,13 @@ its event stream at all times, and once a second what the open view shows. Leavi
 
 ## Marks
 
-\`●\` leads, runs, or (a bolt) has a capacity of 0.8 and more; \`○\` stands by, or has room; \`◐\` does not run as usual, or
-has a capacity of 0.5 and more;
-\`✗\` is gone, silent or failing. In the overview \`■6700\` is a slot whose worker is heard of, \`✗6700\` one whose worker is
-not, \`□\` a free one; many are counted: \`■×48 □×12\`.
+- \`●\` leads or runs. For a bolt, the capacity is 0.8 or more.
+- \`◐\` does not run as usual. For a bolt, the capacity is 0.5 or more.
+- \`○\` stands by. For a bolt, the capacity is below 0.5.
+- \`✗\` is gone, silent or failing.
+
+In the overview, \`■6700\` is a slot whose worker sends heartbeats. \`✗6700\` is a slot whose worker is silent, and \`□\` is a free
+slot. If there are many slots, the overview counts them: \`■×48 □×12\`.
 
 ## Keys
 
@@ -38,31 +40,29 @@ not, \`□\` a free one; many are counted: \`■×48 □×12\`.
 |---|---|---|
 ${keys.join("\n")}
 
-The mouse presses what it points at: a view, a key in the last line or in the help, a row (once: chosen, again: gone
-into); its wheel scrolls. \`M\` gives it back to the terminal, so that text can be selected.
+You can click a view, or a key in the last line or in the help. Click a row once to select it, and again to open it. The wheel scrolls.
+\`M\` turns the mouse off, so that you can select text.
 
-\`/\` keeps the rows that have some words; \`esc\` then shows the chosen one among its neighbours. \`x\` saves the view, with all
-its rows, as text or as JSON into the folder in which the dashboard was started, and records the screen as an asciicast
-(\`asciinema play FILE\`) until \`x\` ends it.
+\`/\` shows only the rows with the words that you type. \`esc\` then shows all rows again, and keeps your row selected. \`x\` saves all
+rows of the view as text or JSON, in the folder where you started the dashboard. \`x\` can also record the screen as an asciicast
+(\`asciinema play FILE\`). Press \`x\` again to stop recording.
 
-View 7 is the [lab](labs.md) under way, with what the cluster says to its step, asked every two seconds: \`enter\` puts the
-step's command on the command line, \`h\` shows a hint, \`n\` goes on, a digit is your prediction. While another view is open
-\`7✓\` tells that the step is done. Commands run in the lab's folder. \`!\` opens a shell there, for your editor; \`exit\` leads back.
+View 7 shows your current [lab](labs.md), and checks its step every two seconds. \`enter\` puts the step's command on the command line,
+\`h\` shows a hint, and \`n\` goes on. Type a digit to make your prediction. In other views, \`7✓\` shows that the step is done. Commands
+run in the lab's folder. \`!\` opens a shell there, for your editor; \`exit\` returns to the dashboard.
 
-View 8 is the [class](class.md) that is served on this machine, with each student's way through the lab behind \`enter\`; where a
-class was joined it is your own row.
+View 8 shows the [class](class.md) that this machine serves. \`enter\` shows a student's progress through the lab. If you have joined a
+class, the view shows your own row.
 
-An action runs a command of storm-lab: the line above the keys and view 9 show its words, its end and what it said. \`kill\`,
-\`rebalance\`, \`activate\` and
-\`deactivate\` want the name of the topology typed. \`:\` takes any command; the menu of \`f\` fills in one of \`storm-lab
-fault\`, to be changed before it runs.
+Each action runs a storm-lab command. The line above the keys and view 9 show the command, its result and its output. To confirm \`kill\`,
+\`rebalance\`, \`activate\` or \`deactivate\`, type the name of the topology. \`:\` runs any command. The menu of \`f\` fills in a
+\`storm-lab fault\` command, which you can edit before it runs.
 
 ## Terminals
 
-80×24 is enough. \`--theme dark|light|plain\`, NO_COLOR and \`--ascii\` choose how it is drawn; every colour has a mark
-beside it. Where there is no terminal, or TERM is
-\`dumb\`, the cluster's status is told line by line whenever it changes. \`--read-only\` refuses every command that changes
-something. The terminal is put right however
-it ends, but for \`kill -9\`: \`reset\` does it then.
+80×24 is enough. \`--theme dark|light|plain\`, NO_COLOR and \`--ascii\` choose the look. Every colour has a mark beside it. Without a
+terminal, or if TERM is \`dumb\`, the dashboard prints the cluster's status as plain lines whenever it changes. \`--read-only\` refuses
+every command that changes something. The dashboard restores the terminal when it ends. Only after \`kill -9\` do you have to type
+\`reset\`.
 `;
 }

@@ -20,48 +20,48 @@ const inJava: Readonly<Record<string, string>> = {
 export function enginesPage(features: Readonly<Record<string, Feature>>): string {
   return `# Where a topology runs
 
-Made by \`npm run docs\` from the table by which \`storm-lab submit\` decides.
+Made by \`npm run docs\` from the table that \`storm-lab submit\` uses.
 
-\`storm-lab submit\` takes a topology to a cluster of \`storm-lab up\` or to Apache Storm, whichever nimbus the configuration names:
-\`--config storm.yaml\`, or \`-c 'nimbus.seeds=["HOST"]'\`. On a cluster of our own all of it works, and
-[Java topologies](#topologies-in-java) run there, too. Apache Storm's workers run components in TypeScript as processes of their own, by
-Storm's multilang protocol; here is what works that way. The last column is about the same things in a Java topology.
+\`storm-lab submit\` sends a topology to a cluster of \`storm-lab up\`, or to Apache Storm. The configuration names the nimbus:
+\`--config storm.yaml\`, or \`-c 'nimbus.seeds=["HOST"]'\`. On storm-lab's own clusters, every feature below works in TypeScript, and
+[Java topologies](#topologies-in-java) run there, too. Apache Storm's workers run TypeScript components as separate processes, with
+Storm's multilang protocol. The middle column shows what works that way. The last column shows what works in a Java topology on storm-lab.
 
 | | on Apache Storm | Java on our cluster |
 |---|---|---|
 ${Object.entries(features).map(row).join("\n")}
 
-What says **no** is refused at the submit (\`SL-ENGINE-LACKS\`). What says **less** goes there all the same; \`submit\` warns of it when a
-source names it.
+\`submit\` refuses a topology that uses a feature marked **no** (\`SL-ENGINE-LACKS\`). It accepts a feature marked **less**, and warns if
+it finds that feature in your source files.
 
 ## Topologies in Java
 
-\`storm-lab submit app.jar org.example.WordCountTopology ARGUMENTS\` is \`storm jar\` without Storm's launcher: the
-class runs on this machine with Storm's client beside it, and its StormSubmitter uploads the jar and submits. It takes Java. The client
-comes from Maven Central, unless \`--storm-home\` or the variable STORM_HOME names an Apache Storm. \`-c\` counts
-for the topology, too; \`STORM_JAR_JVM_OPTS\` has options for Java, and \`--jars\` further jars.
+\`storm-lab submit app.jar org.example.WordCountTopology ARGUMENTS\` works like \`storm jar\`, without Storm's launcher. The class runs on
+this machine with Storm's client, and its StormSubmitter uploads the jar and submits the topology. You need Java for this. The client
+comes from Maven Central, unless \`--storm-home\` or the variable STORM_HOME names an Apache Storm. \`-c\` also applies to the topology.
+\`STORM_JAR_JVM_OPTS\` holds options for Java, and \`--jars\` adds more jars.
 
-\`--artifacts "redis.clients:jedis:2.9.0,org.apache.kafka:kafka-clients:3.9.0^org.slf4j:slf4j-api"\` brings artifacts that the jar lacks,
-with their dependencies. Exclude one with \`^\`. \`mvn\` gets them, by the mirrors, proxies and passwords of your
-\`~/.m2/settings.xml\`; so there is no \`--proxyUrl\` here, and no password in a command line. \`--artifactRepositories "NAME^URL"\` names
-further places.
+\`--artifacts "redis.clients:jedis:2.9.0,org.apache.kafka:kafka-clients:3.9.0^org.slf4j:slf4j-api"\` adds Maven artifacts that the jar
+needs, with their dependencies. Exclude one with \`^\`. \`mvn\` downloads them with the mirrors, proxies and passwords of your
+\`~/.m2/settings.xml\`. So there is no \`--proxyUrl\` here, and no password appears in a command line.
+\`--artifactRepositories "NAME^URL"\` adds more repositories.
 
 ### On a cluster of our own
 
-Both this command and Apache's own \`storm jar\` submit there, with no engine to choose. A topology with a component in Java runs in Apache
-Storm's own worker, version 2.8.3, beside workers in TypeScript. \`ps\`, \`status\`, \`logs\`, the dashboard and the web page mark such
-workers with \`(Java)\`.
+Both this command and Apache's own \`storm jar\` submit to such a cluster. You need not choose an engine. A topology with a component in
+Java runs in Apache Storm's own worker, version 2.8.3, beside workers in TypeScript. \`ps\`, \`status\`, \`logs\`, the dashboard and the
+web page mark such workers with \`(Java)\`.
 
-- Nodes need Java 17 or later: by JAVA_HOME, or on the PATH. Containers get the Java of your machine. Nodes without Java run the other
+- Nodes need Java 17 or later, in JAVA_HOME or on the PATH. Containers get the Java of your machine. Nodes without Java run the other
   topologies. If no node has Java, the submit says so before it uploads anything.
 - For another Storm 2.8, write \`storm-lab.java.storm.version: "2.8.2"\` below \`storm:\` in cluster.yaml, and run \`storm-lab up\`.
-- Nodes need nothing else. The first submit gets Apache Storm (142 MB) into \`~/.storm-lab/apache\` of your machine, by \`mvn\` or from
-  your STORM_HOME. If the nodes are containers or other machines, it also stores it in the cluster, where each node takes it from.
-  Apache's \`storm jar\` does not: type \`storm-lab submit\` once before it.
-- \`worker.childopts\`, \`worker.heap.memory.mb\`, \`topology.worker.childopts\` and \`topology.classpath\` count,
-  with Storm's words such as \`%HEAP-MEM%\`.
-- These workers listen on every address of their machine, because Storm's cannot do otherwise. They take tuples only from those who know the
-  password of their topology. Supervisors compute it from the cluster's password ([security](security.md)).
+- Nodes need nothing else. The first submit puts Apache Storm (142 MB) into \`~/.storm-lab/apache\` on your machine, with \`mvn\` or from
+  your STORM_HOME. If the nodes are containers or other machines, the submit also stores it in the cluster, and each node fetches it from
+  there. Apache's \`storm jar\` does not do this, so run \`storm-lab submit\` once before you use it.
+- \`worker.childopts\`, \`worker.heap.memory.mb\`, \`topology.worker.childopts\` and \`topology.classpath\` work, with Storm's
+  variables such as \`%HEAP-MEM%\`.
+- These workers listen on every address of their machine, because Storm has no setting for that. They accept tuples only from senders that
+  know the password of their topology. Supervisors compute it from the cluster's password ([security](security.md)).
 - A slow bolt holds its spout back, also from another worker: that is Storm's own back-pressure.
 - The first worker on a machine leaves an archive of Storm's classes (54 MB) beside Storm's jars. Later workers start sooner with it.
 - \`submit\` refuses a jar if any class needs a newer Java than the nodes have. It skips \`META-INF/versions\` and \`module-info\`.
@@ -74,7 +74,7 @@ workers with \`(Java)\`.
   replaces the old one while the workers run; \`workerRestart\` starts them again. Nimbus refuses a submit whose blob is missing.
 - A worker has 10 seconds to end, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on the nodes for more.
   Storm's worker skips the hooks if it notices by itself that it has lost its tasks.
-- \`storm-lab migrate\` takes them to Apache Storm and back, with their blobs and credentials.
+- \`storm-lab migrate\` moves Java topologies to Apache Storm and back, with their blobs and credentials.
 - \`rebalance\`, \`kill\`, \`activate\`, \`deactivate\`, \`set_log_level\`, \`get-errors\`, \`fault kill\`, \`fault pause\`
   and \`upgrade\` work.
 - With \`conf.setNumEventLoggers(1)\`, the \`debug\` call of [the REST API](ui.md) writes tuples into \`events.log\`. The web page cannot
@@ -100,39 +100,39 @@ worker, so the column "on Apache Storm" says what it can do.
 
 ## Other commands on Apache Storm
 
-\`list\`, \`kill\`, \`activate\`, \`deactivate\`, \`rebalance\`, \`monitor\`, \`get-errors\`, \`set_log_level\` and
-\`remoteconfvalue\` take the same \`--config\`. \`storm-lab ui --config storm.yaml\` serves [the web page](ui.md), Storm's REST API and
-the events of that cluster; numbers of a topology come once a minute there (\`executor.metrics.frequency.secs\`).
+\`list\`, \`kill\`, \`activate\`, \`deactivate\`, \`rebalance\`, \`monitor\`, \`get-errors\`, \`set_log_level\` and \`remoteconfvalue\`
+take the same \`--config\`. \`storm-lab ui --config storm.yaml\` serves [the web page](ui.md), Storm's REST API and the events of that
+cluster. There, a topology's statistics arrive once a minute (\`executor.metrics.frequency.secs\`).
 
-Keys that a cluster of our own does not heed, or refuses ([storm.yaml](storm-yaml.md)), do there what Storm says: \`submit\` takes
-\`-c topology.worker.childopts=-Xmx512m\` and \`-c topology.blobstore.map=…\` along, for example.
+storm-lab's own clusters ignore or refuse some keys ([storm.yaml](storm-yaml.md)). On Apache Storm these keys work as usual. For example,
+\`submit\` passes on \`-c topology.worker.childopts=-Xmx512m\` and \`-c topology.blobstore.map=…\`.
 
-With several nimbuses in \`nimbus.seeds\` each command finds the one that leads. When that one dies, commands ask for about ten seconds
-who follows it, and then end with \`SL-NIMBUS-LEADER-NOT-FOUND\`; another leads after \`storm.zookeeper.session.timeout\`, if it has the
-code of all topologies (\`topology.min.replication.count\`).
+If \`nimbus.seeds\` lists several nimbuses, each command finds the leader. When the leader dies, a command looks for the next one for
+about ten seconds. Then it fails with \`SL-NIMBUS-LEADER-NOT-FOUND\`. Another nimbus leads after \`storm.zookeeper.session.timeout\`, if
+it has the code of all topologies (\`topology.min.replication.count\`).
 
 ## Versions
 
-Apache Storm 2.3 or later: since then its Thrift has all that is asked here. What the table says is tested on 2.8.3; on 2.6.4 a word count,
-a function and the commands that steer them are. An older nimbus answers some commands with \`SL-THRIFT-APPLICATION\`, which says so. For a
-cluster of \`storm-lab up\`, [cluster.yaml](cluster.md#apaches-own-programs) names the version.
+You need Apache Storm 2.3 or later, because older versions lack some Thrift calls. The table is tested on 2.8.3. On 2.6.4, the tests cover
+a word count, a DRPC function and the commands that control them. With an older nimbus, some commands fail with \`SL-THRIFT-APPLICATION\`,
+which explains this. For a cluster of \`storm-lab up\`, [cluster.yaml](cluster.md#apaches-own-programs) names the version.
 
 ### Storm 3
 
-Storm 3 needs Java 25. storm-lab reads its zstd and its heartbeats, and knows its folder \`lib-common\`. Tests hold these with bytes that
-are made by hand. A real one was tried on 2026-12-25: **3.0.0-SNAPSHOT**, built from the source of 2026-07-01. It ran on one machine with
-Apache ZooKeeper 3.10.0, and its shared jars lay in \`lib-common\`. The releases 3.0 to 3.2 were not tried.
+Storm 3 needs Java 25. storm-lab reads its zstd and its heartbeats, and knows its folder \`lib-common\`. Tests check this with hand-made
+data. A real Storm 3 was tried on 2026-12-25: **3.0.0-SNAPSHOT**, built from the source of 2026-07-01. It ran on one machine with Apache
+ZooKeeper 3.10.0, and its shared jars lay in \`lib-common\`. The releases 3.0 to 3.2 were not tried.
 
 | tried | seen |
 |---|---|
 | \`up\` with another \`apache: storm:\`, from 2.8.3 | It took 11 s, and chose Java 25 beside the usual 17. The Java topology went on. |
-| \`up\` back to 2.8.3 | It was refused, with the way by \`migrate\`. |
+| \`up\` back to 2.8.3 | It was refused, and the error suggested \`migrate\`. |
 | \`submit APP.jar\` | The cluster's own client submitted it. |
 | \`status\`, \`doctor\`, \`zk get\`, the REST API | They read the cluster, and the API showed acked tuples. |
 | \`migrate\` there and back | The Java topology kept its blob and its credentials. A word count in TypeScript went along, too. |
 | \`migrate\` back with a jar for Java 25, or with a key that storm-lab refuses | It was refused, and the cluster went on. |
 | the engine contract, with TypeScript and Python | All 9 tests passed, in 226 s. \`STORM_LAB_APACHE_STORM\` named the folder. |
-| the page and the events | They showed supervisor, slots and topologies, and told of submits, status changes and workers. |
+| the page and the events | They showed supervisor, slots and topologies, and reported submits, status changes and workers. |
 
 The supervisor of that source starts workers from \`lib-worker\` only, so that folder has to hold the shared jars, too.
 
@@ -141,10 +141,10 @@ stayed without tasks. \`storm-lab ps\` shows such a worker.
 
 ## What has to be there
 
-Nothing but Storm on Linux. The submit puts storm-lab itself into the cluster's blob store, once for each version, and Storm brings it
-to the workers that need it. For that it has to be one file: the executable itself, \`dist/storm-lab\` of a checkout
-(\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. Where it is not, \`submit\` says so, and the workers look for
-\`storm-lab\` on their PATH; so does a node that has another processor than the file is for.
+The cluster needs only Storm on Linux. The submit uploads storm-lab itself to the cluster's blob store, once for each version. Storm then
+brings it to the workers that need it. For this, storm-lab must be a single file: the executable itself, \`dist/storm-lab\` of a checkout
+(\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. If there is no such file, \`submit\` says so, and the workers
+look for \`storm-lab\` on their PATH. They also do this on a node whose processor does not match the file.
 
 The blob stays when its topologies are gone: \`storm blobstore list\` shows it, \`storm blobstore delete KEY\` removes it.
 `;

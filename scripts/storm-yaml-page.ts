@@ -22,8 +22,8 @@ The last column says what storm-lab's own engine does with a key:
 - **no**: the key is ignored, and a warning says so.
 - **refused**: only the default is allowed. Any other value is an error.
 
-[Java topologies](engines.md#on-a-cluster-of-our-own) run in Apache Storm's own worker. That worker also heeds keys that say **no** here,
-such as \`topology.kryo.register\`.
+[Java topologies](engines.md#on-a-cluster-of-our-own) run in Apache Storm's own worker. That worker also uses keys that are marked **no**
+here, such as \`topology.kryo.register\`.
 
 You can use keys of your own, too. If a key looks like a misspelt one of Storm's, a warning says so.
 
@@ -32,8 +32,8 @@ that say how to connect, such as \`storm.thrift.transport\`, are still refused: 
 
 ## Keys of Storm 3
 
-These keys were read in Storm's public source and release notes. A new key that no other table here names has no effect on
-storm-lab's own engine.
+These keys come from Storm's public source and release notes. A new key that no other table here names has no effect on storm-lab's own
+engine.
 
 | version | change | keys |
 |---|---|---|

@@ -145,8 +145,8 @@ function transcript(left: TestTerminal, right: TestTerminal, home: string): stri
       .trim();
   return `# The first hour
 
-From \`npm start\` in a fresh checkout to the end of lab 2, as two terminals showed it. A test
-(\`npm run tui -- first-hour\`) does it again and again, and types only what the screen says.
+This page shows two terminals, from \`npm start\` in a fresh checkout to the end of lab 2. A test
+(\`npm run tui -- first-hour\`) repeats these steps, and types only what the screen says.
 
 ## The terminal where the lab is
 
