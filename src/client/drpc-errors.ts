@@ -46,7 +46,7 @@ export function noDRPCAnswer(functionName: string, timeoutMs: number, cause: unk
     code: "SL-DRPC-DEADLINE",
     what: `the call of ${functionName} was not answered within ${timeoutMs} ms`,
     why: "no topology answers this function, or it needs more time",
-    hint: "storm-lab doctor   shows whether a topology fetches the calls; if so, allow more time",
+    hint: "check the function's name; storm-lab list   shows whether its topology runs; if so, raise --timeout or timeoutMs",
     exitCode: exitCodes.deadline,
     cause,
   });
