@@ -35,7 +35,7 @@ export const features = {
     name: { en: "partial-key grouping by other fields", zh: "按其他字段的 partial-key grouping" },
     onApacheStorm: "no",
     why: {
-      en: "Storm's Thrift cannot tell its own class of them",
+      en: "Storm's Thrift cannot pass these fields to Storm's grouping class",
       zh: "Storm 的 Thrift 结构无法把这些字段传给它内置的 grouping 类",
     },
     isUsed: (grouping, source, streamId) =>

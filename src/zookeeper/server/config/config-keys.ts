@@ -62,7 +62,7 @@ export const honouredKeys: readonly string[] = [
 export const keysWithoutEffect: Readonly<Record<string, string>> = {
   "admin.httpVersion": "the admin server always uses HTTP/1.1",
   "admin.rateLimiterIntervalInMS": "the admin server has no commands snapshot and restore",
-  "admin.idleTimeout": "the admin server closes each connection after its answer",
+  "admin.idleTimeout": "the admin server has a fixed limit for idle connections",
   advancedFlowControlEnabled: "the server always stops reading from a client that does not read",
   bitHashCacheSize: "the server has only one watch manager",
   clientPortListenBacklog: "the server uses the operating system's backlog",
