@@ -10,7 +10,6 @@ import {
 } from "../topology/index.ts";
 import { type ChildMessage, heartbeatStream, type TupleMessage } from "../wire/multilang/index.ts";
 import { wrongMessage } from "./errors.ts";
-import { countMetric } from "./metric.ts";
 import { shellSettings } from "./settings.ts";
 import { asShellComponent, plainCommand, type ShellCommand } from "./shell-command.ts";
 import { ShellProcess } from "./shell-process.ts";
@@ -71,6 +70,8 @@ export class ShellBolt extends BaseRichBolt {
     this.collector = collector;
     this.inputs = new Unfinished(() => this.beat());
     this.process = await ShellProcess.launch(this.command, this.context, await shellSettings(conf), {
+      emit: (message, stream, task) => this.emit(message, stream, task),
+      reportError: (error) => collector.reportError(error),
       heard: (message) => this.heard(message),
       look: () => this.look(),
     });
@@ -96,34 +97,13 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   private heard(message: ChildMessage): void {
-    switch (message.command) {
-      case "emit":
-        this.emit(message);
-        return;
-      case "ack":
-        this.collector.ack(this.taken(message));
-        return;
-      case "fail":
-        this.collector.fail(this.taken(message));
-        return;
-      case "error":
-        this.collector.reportError(new Error(`Shell Process Exception: ${String(message.msg)}`));
-        return;
-      case "metrics":
-        countMetric(this.context, message);
-        return;
-      case "sync":
-        this.answered();
-        return;
-    }
+    if (message.command === "ack") this.collector.ack(this.taken(message));
+    else if (message.command === "fail") this.collector.fail(this.taken(message));
+    else if (message.command === "sync") this.answered();
   }
 
-  private emit(message: ChildMessage): void {
-    const { tuple = [], need_task_ids } = message;
-    // Some adapters write null for absent fields.
-    const stream = message.stream ?? "default";
-    // Uses the lower half of the number, as in Storm.
-    const task = (message.task ?? 0) | 0;
+  private emit(message: ChildMessage, stream: string, task: number): readonly number[] | null {
+    const { tuple = [] } = message;
     const ids = message.anchors ?? [];
     // There is nearly always one anchor.
     const anchors =
@@ -132,12 +112,9 @@ export class ShellBolt extends BaseRichBolt {
         : ids.length === 1
           ? this.anchor(ids[0] as string)
           : ids.map((id) => this.anchor(id));
-    if (task !== 0) {
-      this.collector.emitDirect(task, stream, anchors, tuple);
-      return;
-    }
-    const tasks = this.collector.emit(stream, anchors, tuple);
-    if (need_task_ids !== false) this.process?.send(tasks);
+    if (task === 0) return this.collector.emit(stream, anchors, tuple);
+    this.collector.emitDirect(task, stream, anchors, tuple);
+    return null;
   }
 
   private anchor(id: string): Tuple {

@@ -18,8 +18,12 @@ import { LastWords } from "./last-words.ts";
 import type { ShellSettings } from "./settings.ts";
 import type { ShellCommand } from "./shell-command.ts";
 
+/** An error that one of these methods throws at a message ends the process and the worker. */
 export interface ShellListener {
-  /** Gets every message except logs. An error that it throws ends the process and the worker. */
+  /** Returns the tasks that got the tuple. Null: the process has named the `task` itself; 0 names none. */
+  emit(message: ChildMessage, stream: string, task: number): readonly number[] | null;
+  reportError(error: Error): void;
+  /** Gets acks, fails and syncs. */
   heard(message: ChildMessage): void;
   /** Called every second. Returns a text that says what the silent process should do. Null: it may be silent. */
   look(): string | null;
@@ -217,9 +221,30 @@ export class ShellProcess {
       this.#greeted.resolve();
       return;
     }
-    if (message.command === "error") this.#lastWords.add(String(message.msg));
-    if (message.command === "log") this.#log(message);
+    if (message.command === "emit") this.#emit(message);
+    else if (message.command === "log") this.#log(message);
+    else if (message.command === "error") this.#report(message);
+    else if (message.command === "metrics") this.#count(message);
     else this.#listener.heard(message);
+  }
+
+  #emit(message: ChildMessage): void {
+    // Some adapters write null for absent fields. Only the lower half of the task's number counts, as in Storm.
+    const tasks = this.#listener.emit(message, message.stream ?? "default", (message.task ?? 0) | 0);
+    if (tasks !== null && message.need_task_ids !== false) this.send(tasks);
+  }
+
+  #report({ msg }: ChildMessage): void {
+    this.#lastWords.add(String(msg));
+    this.#listener.reportError(new Error(`Shell Process Exception: ${String(msg)}`));
+  }
+
+  /**
+   * Adds to the counter with that name. Without a number it adds 1, like Storm's CountShellMetric. Apache Storm ends a component that sends
+   * a metric which its parent has not registered.
+   */
+  #count({ name = "unnamed", params }: ChildMessage): void {
+    this.#context.registerCounter(name).increment(typeof params === "number" ? params : 1);
   }
 
   #log({ msg, level }: ChildMessage): void {

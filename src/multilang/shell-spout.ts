@@ -3,12 +3,10 @@ import {
   BaseRichSpout,
   type Conf,
   type SpoutOutputCollector,
-  type SystemContext,
   systemContext,
   type TopologyContext,
 } from "../topology/index.ts";
 import type { ChildMessage, SpoutCommand } from "../wire/multilang/index.ts";
-import { countMetric } from "./metric.ts";
 import { shellSettings } from "./settings.ts";
 import { asShellComponent, plainCommand, type ShellCommand } from "./shell-command.ts";
 import { ShellProcess } from "./shell-process.ts";
@@ -31,7 +29,6 @@ type Command = SpoutCommand["command"];
 export class ShellSpout extends BaseRichSpout {
   /** How its process is started; `setEnv` and `changeChildCWD` change it. */
   command: ShellCommand;
-  private context!: SystemContext;
   private collector!: SpoutOutputCollector;
   private process: ShellProcess | null = null;
   /** The number of commands without a `sync`. They are only counted, since Storm's JavaScript adapter answers in any order. */
@@ -67,9 +64,10 @@ export class ShellSpout extends BaseRichSpout {
   }
 
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
-    this.context = systemContext(context);
     this.collector = collector;
-    this.process = await ShellProcess.launch(this.command, this.context, await shellSettings(conf), {
+    this.process = await ShellProcess.launch(this.command, systemContext(context), await shellSettings(conf), {
+      emit: (message, stream, task) => this.emit(message, stream, task),
+      reportError: (error) => collector.reportError(error),
       heard: (message) => this.heard(message),
       look: () => this.look(),
     });
@@ -136,37 +134,17 @@ export class ShellSpout extends BaseRichSpout {
   }
 
   private heard(message: ChildMessage): void {
-    switch (message.command) {
-      case "emit":
-        this.emit(message);
-        return;
-      case "sync":
-        if (this.unanswered > 0) this.unanswered--;
-        if (this.trial !== null) this.endTrial(true);
-        else if (this.unanswered === 0) this.answered();
-        return;
-      case "error":
-        this.collector.reportError(new Error(`Shell Process Exception: ${String(message.msg)}`));
-        return;
-      case "metrics":
-        countMetric(this.context, message);
-        return;
-    }
+    if (message.command !== "sync") return;
+    if (this.unanswered > 0) this.unanswered--;
+    if (this.trial !== null) this.endTrial(true);
+    else if (this.unanswered === 0) this.answered();
   }
 
-  private emit(message: ChildMessage): void {
-    const { tuple = [], need_task_ids } = message;
-    // Some adapters write null for absent fields.
-    const stream = message.stream ?? "default";
-    // Uses the lower half of the number, as in Storm.
-    const task = (message.task ?? 0) | 0;
-    const messageId = message.id ?? undefined;
-    if (task !== 0) {
-      this.collector.emitDirect(task, stream, tuple, messageId);
-      return;
-    }
-    const tasks = this.collector.emit(stream, tuple, messageId);
-    if (need_task_ids !== false) this.process?.send(tasks);
+  private emit({ tuple = [], id }: ChildMessage, stream: string, task: number): readonly number[] | null {
+    const messageId = id ?? undefined;
+    if (task === 0) return this.collector.emit(stream, tuple, messageId);
+    this.collector.emitDirect(task, stream, tuple, messageId);
+    return null;
   }
 
   private answered(): void {
