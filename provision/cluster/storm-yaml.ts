@@ -1,7 +1,7 @@
 /** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
 import { basename } from "node:path";
 import { writeJson } from "../../src/base/index.ts";
-import { schedulerFileOf } from "../../src/conf/index.ts";
+import { classroomTimeouts, schedulerFileOf, shortBlacklist } from "../../src/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, layoutWithin, type Node, workerMetricsOffset } from "./layout.ts";
 import { secretKeys } from "./secret.ts";
@@ -142,25 +142,7 @@ function ui({ spec, nodes, ports, folder }: ClusterLayout, node: Node): string {
   });
 }
 
-/** Storm's timeouts are made for distant and busy machines. In a classroom, a dead worker should be replaced at once. */
-const classroomPace: Readonly<Record<string, unknown>> = {
-  "storm.zookeeper.session.timeout": 5000,
-  "storm.zookeeper.connection.timeout": 3000,
-  "nimbus.monitor.freq.secs": 1,
-  "nimbus.task.timeout.secs": 5,
-  "nimbus.task.launch.secs": 30,
-  "supervisor.heartbeat.frequency.secs": 3,
-  "supervisor.monitor.frequency.secs": 1,
-  "supervisor.localizer.update.blob.interval.secs": 5,
-  "supervisor.worker.timeout.secs": 5,
-  "supervisor.worker.start.timeout.secs": 30,
-  "executor.metrics.frequency.secs": 2,
-  "task.refresh.poll.secs": 2,
-  // This means ten seconds of absence. A node that is restarted within that time gets work at once.
-  "blacklist.scheduler.tolerance.count": 10,
-  "blacklist.scheduler.tolerance.time.secs": 30,
-  "blacklist.scheduler.resume.time.secs": 30,
-};
+const classroomPace = { ...classroomTimeouts, ...shortBlacklist };
 
 /** The daemons do little work, so Java's second compiler and its parallel collector cost more than they bring. */
 const quickStart = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";

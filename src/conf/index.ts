@@ -1,6 +1,7 @@
 /** Reads the configuration of daemons and clients: Storm's keys, and YAML. */
 
 export { type MappedBlob, mappedBlobs } from "./blob-map.ts";
+export { classroomTimeouts, shortBlacklist } from "./classroom-pace.ts";
 export type { Honoured, KeySpec, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
 export {

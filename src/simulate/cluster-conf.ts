@@ -1,5 +1,5 @@
 /** Writes the storm.yaml of each node in a simulated cluster. */
-import { StormConf } from "../conf/index.ts";
+import { classroomTimeouts, StormConf, shortBlacklist } from "../conf/index.ts";
 
 export interface Pace {
   readonly conf: Readonly<Record<string, unknown>>;
@@ -24,23 +24,19 @@ const classroomNodesMax = 100;
 /** The settings are like those of `pace: classroom` in cluster.yaml. Some limits are shorter. */
 const classroom: Pace = {
   conf: {
+    ...classroomTimeouts,
     "storm.zookeeper.session.timeout": 4000,
-    "storm.zookeeper.connection.timeout": 3000,
     // Storm waits ten minutes for an answer. That is too long when a partition has silently cut the connection.
     "storm.thrift.socket.timeout.ms": 20_000,
-    "nimbus.monitor.freq.secs": 1,
-    "nimbus.task.timeout.secs": 5,
     "nimbus.supervisor.timeout.secs": 5,
     "nimbus.task.launch.secs": 15,
     "nimbus.code.sync.freq.secs": 5,
     "nimbus.topology.blobstore.deletion.delay.ms": 10_000,
     "supervisor.heartbeat.frequency.secs": 1,
-    "supervisor.monitor.frequency.secs": 1,
-    "supervisor.worker.timeout.secs": 5,
+    // This is Storm's default.
+    "supervisor.localizer.update.blob.interval.secs": 30,
     "supervisor.worker.start.timeout.secs": 15,
     "supervisor.worker.shutdown.sleep.secs": 1,
-    "executor.metrics.frequency.secs": 2,
-    "task.refresh.poll.secs": 2,
   },
   tickMs: 500,
   convergeMsMax: 120_000,
@@ -67,13 +63,6 @@ const large: Pace = {
   convergeMsMax: 180_000,
   stayMs: 20_000,
   goneMsMax: 60_000,
-};
-
-/** Storm avoids a node that was missing for half an hour. A topology in a small cluster could lack a worker for that long. */
-const shortBlacklist = {
-  "blacklist.scheduler.tolerance.count": 10,
-  "blacklist.scheduler.tolerance.time.secs": 30,
-  "blacklist.scheduler.resume.time.secs": 30,
 };
 
 export function paceFor(nodes: number): Pace {
