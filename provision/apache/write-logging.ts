@@ -1,5 +1,5 @@
 /** Writes the files that tell Log4j how to log. All Java processes of a machine share them. */
-import { type Runtime, textOf } from "../../src/base/index.ts";
+import { type Runtime, replaceFile, textOf } from "../../src/base/index.ts";
 import { submitterLogging, workerLogging } from "./log-files.ts";
 
 /** Returns the file's path. `storm`: the folder of Apache Storm. */
@@ -15,9 +15,6 @@ export async function writeSubmitterLogging(runtime: Runtime, base: string): Pro
 
 /** Other processes may read or write the file right now. Workers forget their log levels when it changes. */
 async function keep({ fs, random }: Runtime, path: string, text: string): Promise<string> {
-  if ((await textOf(fs, path)) === text) return path;
-  const fresh = `${path}.${random.uint32()}`;
-  await fs.writeFile(fresh, Buffer.from(text));
-  await fs.rename(fresh, path);
+  if ((await textOf(fs, path)) !== text) await replaceFile(fs, path, Buffer.from(text), `.${random.uint32()}`);
   return path;
 }

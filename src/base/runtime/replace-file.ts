@@ -7,10 +7,15 @@ const replacementSuffix = ".new";
 
 /**
  * Replaces the file, or makes it; durable when it resolves. The folder must be there, and durable itself.
- * One replacement of a file at a time.
+ * Writers that may replace the same file at the same time each need a `suffix` of their own.
  */
-export async function replaceFile(fs: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
-  const replacement = path + replacementSuffix;
+export async function replaceFile(
+  fs: FileSystem,
+  path: string,
+  bytes: Uint8Array,
+  suffix = replacementSuffix,
+): Promise<void> {
+  const replacement = path + suffix;
   const handle = await fs.open(replacement, "create");
   try {
     await handle.write(bytes, 0);
