@@ -30,10 +30,14 @@ export function rateOf(before: Readings, after: Readings): number {
 
 export function latenciesOf(before: Readings, after: Readings): Record<string, number> {
   const buckets = pairsOf(before, after).map(({ first, last }) => ({ before: first.buckets, after: last.buckets }));
-  const shares = { "p50 ms": 0.5, "p99 ms": 0.99, "p99.9 ms": 0.999 };
-  const latencies = Object.entries(shares).map(([name, share]) => [name, quantileMs(buckets, share)] as const);
+  const latencies = Object.entries(percentiles((share) => quantileMs(buckets, share)));
   // Trident's batches have no latencies of their own.
   return Object.fromEntries(latencies.filter(([, ms]) => !Number.isNaN(ms)));
+}
+
+/** `at` gives the milliseconds that this share of all latencies stays below. */
+export function percentiles(at: (share: number) => number): Record<string, number> {
+  return { "p50 ms": at(0.5), "p99 ms": at(0.99), "p99.9 ms": at(0.999) };
 }
 
 function pairsOf(before: Readings, after: Readings): { first: Reading; last: Reading }[] {

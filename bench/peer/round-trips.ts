@@ -7,6 +7,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { zeromqLinks } from "../../src/transport/index.ts";
+import { percentiles } from "./readings.ts";
 
 const anyPort = "tcp://127.0.0.1:0";
 const warmUpTrips = 5000;
@@ -30,8 +31,7 @@ export async function roundTrips(): Promise<Record<string, number>> {
   echo.disconnect();
   await Promise.all([once(echo, "exit"), push.close(), pull.close()]);
   tookMs.sort((a, b) => a - b);
-  const at = (share: number) => tookMs[Math.floor(share * trips)] ?? 0;
-  return { "p50 ms": at(0.5), "p99 ms": at(0.99), "p99.9 ms": at(0.999) };
+  return percentiles((share) => tookMs[Math.floor(share * trips)] ?? 0);
 }
 
 if (import.meta.main) {

@@ -1,5 +1,5 @@
 /** The checks of lab 8. While nimbus is dead, they can only look at the processes themselves. */
-import type { Asked, Evidence, LabCluster } from "../engine/index.ts";
+import { type Asked, type Evidence, type LabCluster, pause } from "../engine/index.ts";
 
 export const topology = "words";
 const workersWanted = 2;
@@ -35,7 +35,7 @@ async function growth(cluster: LabCluster, [worker]: readonly Row[]): Promise<nu
   const endMs = clock.monotonicMs() + growthMs;
   let more = 0;
   while (more <= 0 && clock.monotonicMs() < endMs) {
-    await new Promise<void>((resolve) => timers.after(lookMs, resolve));
+    await pause(timers, lookMs);
     more = (await cluster.sumOf("counted", worker.topology ?? "")) - before;
   }
   return Math.max(0, more);

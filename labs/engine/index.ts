@@ -1,4 +1,6 @@
 /** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
+
+export { pause } from "../../src/base/index.ts";
 export { type JavaParts, javaEdit, javaFile, mavenBuild, withJava } from "./java-lab.ts";
 export type { Act, Asked, Check, ClusterLab, EditAct, Evidence, FolderAsked, FolderLab, Lab, LabStep } from "./lab.ts";
 export { LabCluster, spoutError } from "./lab-cluster.ts";

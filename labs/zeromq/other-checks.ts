@@ -1,4 +1,6 @@
 /** The checks of the other patterns, of the ways between programs, and of workers that push to each other. */
+
+import { pause } from "../engine/index.ts";
 import { type Found, joined, looking, next, nothingFrom } from "./looking.ts";
 import { numbersIn, pulled } from "./pipeline-checks.ts";
 
@@ -45,7 +47,7 @@ export const answersInStep = looking({
         // The socket was closed before the message could leave.
         () => {},
       );
-      await new Promise<void>((resolve) => runtime.timers.after(unreadMs, resolve));
+      await pause(runtime.timers, unreadMs);
       const leftAtOnce = isSecondSent;
       const answer = await next(socket, patienceMs);
       if (answer === null)

@@ -1,4 +1,6 @@
 /** The checks of PUSH and PULL. */
+
+import { pause } from "../engine/index.ts";
 import { type Found, joined, type Library, looking, next, nothingFrom } from "./looking.ts";
 
 /** How long to wait for the first task, which a pusher sends at once. */
@@ -60,7 +62,7 @@ export const standsStill = looking({
       socket.connect(address);
       let before = numbersIn(await next(socket, firstMs));
       if (before.length === 0) return nothingFrom(address);
-      await new Promise<void>((resolve) => runtime.timers.after(idleMs, resolve));
+      await pause(runtime.timers, idleMs);
       for (let count = 0; count < heldMax; count++) {
         const task = numbersIn(await next(socket, nextMs));
         const found = stoodStill(before, task);
