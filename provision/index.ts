@@ -10,7 +10,7 @@ import type { Host, ProgramFile } from "./site/host.ts";
 export type { NetworkFault } from "../src/base/index.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, isThere } from "./apache/get-software.ts";
-export { type JavaFacts, type JavaThere, javaFactsHere, javaHere, javaMin } from "./apache/java.ts";
+export { type JavaFacts, javaFactsHere, javaHere, javaMin } from "./apache/java.ts";
 export { javaOfNode } from "./apache/java-of-node.ts";
 export { jarProcess, stormProcess, zooKeeperProcess } from "./apache/java-words.ts";
 export {
@@ -52,21 +52,22 @@ export {
   uiUrls,
 } from "./cluster/layout.ts";
 export { type Footprint, footprint } from "./cluster/memory.ts";
-export { openPortLines } from "./cluster/open-ports.ts";
-export { clusterFileContent, parseClusterFile } from "./cluster/read-cluster-file.ts";
+export { openPortLines, portRanges } from "./cluster/open-ports.ts";
+export { clusterFileContent, parseClusterFile, readClusterFile } from "./cluster/read-cluster-file.ts";
 export { ownRootOf } from "./cluster/storm-yaml.ts";
 export { clusterFileText } from "./cluster/template.ts";
-export { couldMake, type MissingNames, missingNames, type NamedHost, writeNames } from "./hosts/host-names.ts";
-export { HostPool } from "./hosts/host-pool.ts";
+export { couldMake, type MissingNames, missingNames, writeNames } from "./hosts/host-names.ts";
+export { HostPool, sshEntryOf } from "./hosts/host-pool.ts";
 export { examineNodes } from "./hosts/host-site.ts";
-export { openHosts, sshEntryOf } from "./hosts/open-hosts.ts";
 export { type HostFacts, type HostLook, hostFacts, lookAtHosts } from "./hosts/preflight/host-facts.ts";
 export { processorOf, requireProgram } from "./hosts/program.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
+export { portProblem } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
+export { pathWithStormLab } from "./machine/own-command.ts";
 export { runTool } from "./machine/tool.ts";
-export { type BusyPort, busyPort } from "./operations/busy-ports.ts";
+export { busyPort } from "./operations/busy-ports.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { freePortBlock } from "./operations/free-ports.ts";
@@ -109,7 +110,6 @@ export {
 export {
   readEnsemble,
   requireFreePorts,
-  roleOf as serverRole,
   runningPid,
   type ServerStatus,
   startSeat,
@@ -144,4 +144,3 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   return (await import("./hosts/ssh/key-setup.ts")).setUpKeys(options);
 }
-export { pathWithStormLab } from "./machine/own-command.ts";

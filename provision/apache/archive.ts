@@ -2,6 +2,8 @@
  * Fetches and unpacks Apache's own archives, and checks them with what Apache publishes beside them. Source: "How do I verify a downloaded
  * release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
  */
+
+import { dirname } from "node:path";
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import { checksumOf } from "../machine/local-file.ts";
@@ -37,8 +39,9 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
     throw wrong(software, { en: "its checksum file .sha512 is missing", zh: "旁边没有校验和文件 .sha512" });
   const signature = await get(`${published}.asc`, "asc");
   if (signature !== null) {
-    const folder = parentOf(published);
-    const keys = (await get(`${folder}/KEYS`, "KEYS")) ?? (await get(`${parentOf(folder)}/KEYS`, "KEYS"));
+    // A project's keys are in the folder above its releases.
+    const folder = dirname(published);
+    const keys = (await get(`${folder}/KEYS`, "KEYS")) ?? (await get(`${dirname(folder)}/KEYS`, "KEYS"));
     await checkSignature(runtime, software, { archive, signature, keys, work: beside });
   }
   const run = await runTool(runtime, "tar", ["-xzf", archive, "-C", into, "--strip-components=1"]);
@@ -53,11 +56,6 @@ const besideMirrors = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as cons
 
 /** Source: curl(1), exit codes: with `-f`, the server has answered 400 or more. */
 const refusedByServer = 22;
-
-/** A project's keys are in the folder above its releases. */
-function parentOf(folder: string): string {
-  return folder.slice(0, folder.lastIndexOf("/"));
-}
 
 /** Apache writes the checksum in one line before the name, or in groups after it. */
 async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: string, file: string): Promise<void> {

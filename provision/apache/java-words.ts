@@ -2,6 +2,7 @@
  * Makes the commands that start Apache's daemons and programs that submit to Storm, like Apache's own scripts. Source: Storm's
  * `bin/storm.py`, ZooKeeper's `bin/zkServer.sh` and `bin/zkEnv.sh`. This code is pure.
  */
+import { basename, dirname } from "node:path";
 
 export interface JavaProcess {
   /** The arguments of `java`. */
@@ -13,13 +14,9 @@ export interface JavaProcess {
  * `config`: an absolute path, like all paths here. `flags`: further options of Java, which ZooKeeper's scripts take from SERVER_JVMFLAGS.
  */
 export function zooKeeperProcess(home: string, config: string, flags: readonly string[] = []): JavaProcess {
-  const conf = folderOf(config);
-  const args = [
-    ...["-cp", `${conf}:${home}/lib/*`],
-    ...["-Xmx1000m", ...flags],
-    "org.apache.zookeeper.server.quorum.QuorumPeerMain",
-    config,
-  ];
+  const conf = dirname(config);
+  const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+  const args = ["-cp", `${conf}:${home}/lib/*`, "-Xmx1000m", ...flags, main, config];
   return { args, env: {} };
 }
 
@@ -41,14 +38,14 @@ const mainClass = {
 
 export function stormProcess(daemon: keyof typeof mainClass, options: StormProcessOptions): JavaProcess {
   const { home, config, logFolder, childOptions, overrides } = options;
-  const conf = folderOf(config);
+  const conf = dirname(config);
   const args = [
     "-server",
     `-Ddaemon.name=${daemon}`,
     `-Dstorm.options=${overrides.map(formEncoded).join(",")}`,
     `-Dstorm.home=${home}`,
     `-Dstorm.log.dir=${logFolder}`,
-    `-Dstorm.conf.file=${config.slice(conf.length + 1)}`,
+    `-Dstorm.conf.file=${basename(config)}`,
     ...["-cp", [...stormJars(home, "lib"), `${home}/extlib-daemon/*`, conf].join(":")],
     ...childOptions,
     "-Djava.deserialization.disabled=true",
@@ -99,10 +96,6 @@ export function jarProcess({ home, library, jar, jars, artifacts, ...rest }: Jar
 /** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */
 function stormJars(home: string, library: JarProcessOptions["library"]): string[] {
   return ["", "/lib-common", `/${library}`, "/extlib"].map((folder) => `${home}${folder}/*`);
-}
-
-function folderOf(path: string): string {
-  return path.slice(0, path.lastIndexOf("/"));
 }
 
 /** Encodes like Python's quote_plus, which Storm decodes. */

@@ -91,7 +91,7 @@ export async function javaHere(runtime: Runtime): Promise<JavaThere> {
 /** Returns this machine's Java for these programs. */
 export async function javaFactsHere(runtime: Runtime, software: readonly ApacheSoftware[]): Promise<JavaFacts> {
   let text = "";
-  const run = await runTool(runtime, "sh", ["-c", javaScriptFor(software)], {}, (line) => {
+  const run = await runTool(runtime, "sh", ["-c", javaScriptFor(software)], (line) => {
     text += `${line}\n`;
   });
   return javaFactsIn(run === null ? "java-missing" : text);

@@ -117,7 +117,7 @@ export async function runMaven(
   const plugin = "org.apache.maven.plugins:maven-dependency-plugin";
   // -U searches again for artifacts that were missing before.
   const words = ["-B", "-U", "-f", pom, `${plugin}:${goal}`, "-DincludeScope=runtime", ...options];
-  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...words] : words, {}, onLine);
+  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...words] : words, onLine);
 }
 
 /** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */

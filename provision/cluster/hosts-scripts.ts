@@ -4,24 +4,23 @@
  */
 import { must, shellWord } from "../../src/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";
-import type { ClusterLayout } from "./layout.ts";
+import type { ClusterLayout, Node } from "./layout.ts";
 
 export function startHostsScript(layout: ClusterLayout): string {
-  return hostsScript(layout, { name: "start-all.sh", does: "Starts", order: layout.nodes });
+  return hostsScript(layout, "start-all.sh", "Starts", layout.nodes);
 }
 
 /** Supervisors end before the nimbus and the ZooKeeper that they talk to. */
 export function stopHostsScript(layout: ClusterLayout): string {
-  return hostsScript(layout, { name: "stop-all.sh", does: "Stops", order: layout.nodes.toReversed() });
+  return hostsScript(layout, "stop-all.sh", "Stops", layout.nodes.toReversed());
 }
 
-interface HostsScript {
-  readonly name: string;
-  readonly does: string;
-  readonly order: ClusterLayout["nodes"];
-}
-
-function hostsScript({ spec, folder, nodes }: ClusterLayout, { name, does, order }: HostsScript): string {
+function hostsScript(
+  { spec, folder, nodes }: ClusterLayout,
+  name: string,
+  does: string,
+  order: readonly Node[],
+): string {
   const lines = order.map((node) => {
     const host = must(spec.hosts[nodes.indexOf(node)], `the host of ${node.name}`);
     return `on ${node.name} ${loginWords(host).map(shellWord).join(" ")}`;

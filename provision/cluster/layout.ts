@@ -149,13 +149,8 @@ function ownServers({ zookeeper: { servers, existing } }: ClusterSpec): number {
   return existing.length > 0 ? 0 : servers;
 }
 
-interface SoftwareOfCluster {
-  readonly storm: ApacheSoftware | null;
-  readonly zookeeper: ApacheSoftware | null;
-}
-
 /** Apache's programs lie beside the folder `clusters`, and all clusters share them. */
-function softwareOf({ target, engine, zookeeper, apache }: ClusterSpec, folder: string): SoftwareOfCluster {
+function softwareOf({ target, engine, zookeeper, apache }: ClusterSpec, folder: string) {
   const base = folder.slice(0, folder.lastIndexOf("/clusters/"));
   // Containers cannot see the folders of their machine.
   const isCopied = isInContainers({ target });
@@ -252,7 +247,7 @@ function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: num
   };
 }
 
-function zooKeeperDaemon(folder: string, ensemble: EnsembleLayout, seat: EnsembleLayout["seats"][number]): Daemon {
+function zooKeeperDaemon(folder: string, ensemble: EnsembleLayout, seat: Seat): Daemon {
   const metricsPort = metricsPortOf(ensemble, seat);
   const id = `zookeeper${seat.id}`;
   const { host } = seat;
@@ -358,6 +353,11 @@ function usesOf(
       { port: ports.logviewer, use: `the log viewer on ${name}` },
     ],
   };
+}
+
+/** Returns the nodes that have a daemon of this role. */
+export function nodesWith({ nodes, daemons }: ClusterLayout, wanted: Role): Node[] {
+  return nodes.filter(({ name }) => daemons.some(({ role, node }) => role === wanted && node === name));
 }
 
 /** Returns the URLs for a browser. */

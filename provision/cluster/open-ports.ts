@@ -39,11 +39,16 @@ function firewallLine({ daemons }: ClusterLayout): Text {
 /** Writes a list such as `2181, 6700-6703`. */
 function listed(ports: readonly Pick<PlannedPort, "port">[]): string {
   const sorted = [...new Set(ports.map(({ port }) => port))].sort((a, b) => a - b);
+  return portRanges(sorted).join(", ");
+}
+
+/** Joins neighbours in the list, such as 6700 to 6703, into `6700-6703`. */
+export function portRanges(ports: readonly number[]): string[] {
   const ranges: Array<{ first: number; last: number }> = [];
-  for (const port of sorted) {
+  for (const port of ports) {
     const before = ranges.at(-1);
     if (before !== undefined && before.last === port - 1) before.last = port;
     else ranges.push({ first: port, last: port });
   }
-  return ranges.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`)).join(", ");
+  return ranges.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`));
 }

@@ -3,7 +3,7 @@ import { writeJson } from "../../src/base/index.ts";
 import type { WantedFile } from "../machine/wanted-file.ts";
 import { metricsPortOf } from "../zookeeper-ensemble/layout.ts";
 import { grafanaDashboards } from "./grafana.ts";
-import { type ClusterLayout, prometheusYamlOf, workerMetricsOffset } from "./layout.ts";
+import { type ClusterLayout, nodesWith, prometheusYamlOf, type Role, workerMetricsOffset } from "./layout.ts";
 
 /** Storm's PrometheusStormReporter adds this to the port of a slot. */
 const stormsOffset = 1000;
@@ -18,23 +18,22 @@ export function monitoringFiles(layout: ClusterLayout, folder: string): WantedFi
   return [{ path: prometheusYamlOf(folder), text: prometheusYaml(layout) }, ...dashboards];
 }
 
-function prometheusYaml({ spec, nodes, daemons, ensemble, ports }: ClusterLayout): string {
-  const nodesOf = (wanted: string) =>
-    nodes.filter(({ name }) => daemons.some(({ role, node }) => role === wanted && node === name));
+function prometheusYaml(layout: ClusterLayout): string {
+  const { spec, ensemble, ports } = layout;
   const at = (host: string, port: number | null) => (port === null ? [] : [`${host}:${port}`]);
   // Apache's daemons serve no metrics.
-  const ours = (role: string) => (spec.engine === "storm-lab" ? nodesOf(role) : []);
+  const ours = (role: Role) => (spec.engine === "storm-lab" ? nodesWith(layout, role) : []);
   const asked = Number(spec.storm["storm-lab.worker.metrics.port.offset"] ?? workerMetricsOffset(spec));
   const offset = asked === -1 ? stormsOffset : asked;
   const targets = {
     zookeeper: ensemble.seats.flatMap((seat) => at(seat.host, metricsPortOf(ensemble, seat))),
     nimbus: ours("nimbus").flatMap(({ address, nimbusMetricsPort }) => at(address, nimbusMetricsPort)),
     supervisor: ours("supervisor").flatMap(({ address, supervisorMetricsPort }) => at(address, supervisorMetricsPort)),
-    worker: nodesOf("supervisor").flatMap(({ address, slotPorts }) =>
+    worker: nodesWith(layout, "supervisor").flatMap(({ address, slotPorts }) =>
       slotPorts.flatMap((port) => at(address, port + offset)),
     ),
-    drpc: nodesOf("drpc").flatMap(({ address }) => at(address, ports.drpcHttp)),
-    ui: nodesOf("ui").flatMap(({ address }) => at(address, ports.ui)),
+    drpc: nodesWith(layout, "drpc").flatMap(({ address }) => at(address, ports.drpcHttp)),
+    ui: nodesWith(layout, "ui").flatMap(({ address }) => at(address, ports.ui)),
   };
   const jobs = Object.entries(targets)
     .filter(([, all]) => all.length > 0)

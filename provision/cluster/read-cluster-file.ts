@@ -14,7 +14,7 @@ export async function parseClusterFile(text: string, file: string | null): Promi
     throw wrong({ en: `${place} is not YAML: ${fault.message}`, zh: `${place} 不是合法的 YAML：${fault.message}` });
   }
   const checked = checkClusterFile(yaml.value);
-  if (!isFaults(checked)) return checked;
+  if ("name" in checked) return checked;
   const told = (language: Language, theFile: string) =>
     checked
       .map(({ path, message }) => {
@@ -41,10 +41,6 @@ export async function clusterFileContent(runtime: Runtime, file: string): Promis
         : { en: "it is not a file", zh: "它不是文件" },
     );
   return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
-}
-
-function isFaults<T>(checked: ClusterSpec | readonly T[]): checked is readonly T[] {
-  return Array.isArray(checked);
 }
 
 function wrong(what: Text): StormLabError {

@@ -34,7 +34,6 @@ async function applyPart(
   part: HostPart,
   { steps, software, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
-  const stoppable = signal === undefined ? {} : { signal };
   const own = part.actions.filter(({ kind }) => !["install", "put", "service", "left"].includes(kind));
   for (const action of part.actions) {
     const text = onNode(part.name, describeAction(action));
@@ -42,14 +41,14 @@ async function applyPart(
     else if (action === own[0]) {
       const plan = { summary: { en: "", zh: "" }, actions: own };
       const onStep = (step: PlanStep) => steps.pass({ ...step, text: onNode(part.name, step.text) });
-      await callNode(await hostOfPart(place, part), { do: what, layout: part.layout, plan }, { onStep, ...stoppable });
+      await callNode(await hostOfPart(place, part), { do: what, layout: part.layout, plan }, { onStep, signal });
     } else if (action.kind === "service") {
       const trouble = await changeService(await hostOfPart(place, part), action);
       if (trouble === null) steps.done(text);
       else steps.left({ en: `${text.en}: ${trouble}`, zh: `${text.zh}：${trouble}` });
     } else if (action.kind === "install" || action.kind === "put") {
       const host = await hostOfPart(place, part);
-      const options = { onProgress: steps.begin(text), ...stoppable };
+      const options = { onProgress: steps.begin(text), signal };
       if (action.kind === "put") await software?.put(host, action.software, options);
       else await host.upload(place.executable ?? "", programOf(host), { mode: 0o755, ...options });
       steps.done(text);

@@ -7,7 +7,7 @@ import type { NodeAnswers, NodeLine, NodeRequest } from "./node-messages.ts";
 
 export interface CallOptions {
   readonly onStep?: (step: PlanStep) => void;
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /**
@@ -22,7 +22,7 @@ export async function callNode<R extends NodeRequest>(
   const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$program" node'), {
     input: writeJson(request),
     env: hostEnv(host),
-    ...(signal === undefined ? {} : { signal }),
+    signal,
     onLine: (text) => {
       const line = readJson(text) as NodeLine;
       if ("step" in line) onStep?.(line.step);

@@ -1,22 +1,21 @@
-/** Connects to each host when it is first needed, and keeps the connection until this process ends. */
+/**
+ * Connects to each host when it is first needed, over SSH or in its container, and keeps the connection until this process ends. Each
+ * library is loaded only when it is needed.
+ */
 import { type ConnectOptions, isStormLabError, must, type Socket } from "../../src/base/index.ts";
-import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { type ClusterSpec, isInContainers, type SshHostSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { Host, Hosts, MissingMachine } from "../site/host.ts";
+import type { Host, Hosts, MissingMachine, ProgramFile } from "../site/host.ts";
+import type { EngineAccess } from "./containers/engine.ts";
+import type { ConnectContext } from "./ssh/connection.ts";
+import type { SshEntry } from "./ssh/target.ts";
+
+type HostAccess = EngineAccess & Omit<ConnectContext, "name">;
 
 /** Connects to the host of a node, numbered from 1. Rejects when it cannot be reached. */
-export type OpenHost = (spec: ClusterSpec, number: number) => Promise<Host>;
+type OpenHost = (spec: ClusterSpec, number: number, access: HostAccess) => Promise<Host>;
 
-/** Machines that storm-lab makes for clusters, such as containers. */
-export type MadeMachines = Omit<Hosts, "hostOf" | "addressOf" | "connect" | "enter"> & {
-  readonly find: (spec: ClusterSpec, number: number) => Promise<FoundHost>;
-};
-
-export interface FoundHost {
-  readonly address: string;
-  /** True: this machine reaches it only by SSH. */
-  readonly isBehindJump: boolean;
-}
+const containers = () => import("./containers/containers.ts");
 
 interface BehindJump {
   readonly spec: ClusterSpec;
@@ -26,24 +25,27 @@ interface BehindJump {
 
 export class HostPool implements Hosts, AsyncDisposable {
   readonly #open: OpenHost;
-  readonly #made: MadeMachines | null;
+  readonly #access: HostAccess;
   readonly #hosts = new Map<string, Promise<Host>>();
   /** Hosts behind a jump host, by address and by name. */
   readonly #behindJump = new Map<string, BehindJump>();
   /** The host from which the others are reached, by the cluster's name. */
   readonly #entries = new Map<string, Host>();
 
-  /** `made`: null when no machines are made. */
-  constructor(open: OpenHost, made: MadeMachines | null = null) {
+  constructor(access: HostAccess, open: OpenHost = openHost) {
+    this.#access = access;
     this.#open = open;
-    this.#made = made;
   }
 
+  /** Finds a host where `ssh` would find it. */
   async addressOf(spec: ClusterSpec, number: number): Promise<string> {
-    const { host: name } = must(spec.hosts[number - 1], `the host of node${number}`);
-    const { address, isBehindJump } = (await this.#made?.find(spec, number)) ?? { address: name, isBehindJump: false };
+    const { resolveTarget } = await import("./ssh/target.ts");
+    const { runtime, localUser } = this.#access;
+    const entry = entryOfNode(spec, number);
+    const { host: address, through } = await resolveTarget(runtime.fs, localUser, entry);
+    const name = entry.address;
     for (const one of [address, name]) {
-      if (isBehindJump) this.#behindJump.set(one, { spec, name });
+      if (through !== null) this.#behindJump.set(one, { spec, name });
       else this.#behindJump.delete(one);
     }
     return address;
@@ -63,22 +65,26 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   async missing(layout: ClusterLayout): Promise<readonly MissingMachine[]> {
-    return (await this.#made?.missing(layout)) ?? [];
+    if (!isInContainers(layout.spec)) return [];
+    const { containersOf, missingContainers } = await containers();
+    return missingContainers(await containersOf(this.#access, layout));
   }
 
-  async make(...made: Parameters<Hosts["make"]>): Promise<void> {
-    await this.#made?.make(...made);
+  async make(layout: ClusterLayout, program: ProgramFile, onMade: (node: string) => void): Promise<void> {
+    const { containersOf, makeContainers } = await containers();
+    await makeContainers(await containersOf(this.#access, layout), program, onMade);
     // Some nodes have other machines now.
     await this[Symbol.asyncDispose]();
   }
 
   async drop(spec: ClusterSpec, number: number): Promise<void> {
-    await this.#made?.drop(spec, number);
+    if (isInContainers(spec))
+      await (await containers()).removeContainers(spec.name, { ...this.#access, node: `node${number}` });
   }
 
   async release(spec: ClusterSpec, keepData: boolean): Promise<void> {
     await this[Symbol.asyncDispose]();
-    await this.#made?.release(spec, keepData);
+    if (isInContainers(spec)) await (await containers()).removeContainers(spec.name, { ...this.#access, keepData });
   }
 
   async hostOf(spec: ClusterSpec, number: number): Promise<Host> {
@@ -92,7 +98,7 @@ export class HostPool implements Hosts, AsyncDisposable {
       if (this.#hosts.get(key) === known) this.#hosts.delete(key);
       return this.hostOf(spec, number);
     }
-    const opening = this.#open(spec, number);
+    const opening = this.#open(spec, number, this.#access);
     this.#hosts.set(key, opening);
     // The next caller tries again.
     opening.catch(() => this.#hosts.delete(key));
@@ -119,4 +125,19 @@ export class HostPool implements Hosts, AsyncDisposable {
     const hosts = all.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
     await Promise.all(hosts.map((host) => host[Symbol.asyncDispose]()));
   }
+}
+
+async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {
+  const [name, { home }] = [`node${number}`, spec];
+  if (isInContainers(spec)) return (await containers()).reachContainer({ ...access, cluster: spec.name, home }, name);
+  return (await import("./ssh/ssh-host.ts")).openSshHost({ ...access, ...entryOfNode(spec, number), name, home });
+}
+
+function entryOfNode({ hosts }: ClusterSpec, number: number): SshEntry {
+  return sshEntryOf(must(hosts[number - 1], `the host of node${number}`));
+}
+
+/** Converts a host of cluster.yaml into the form that the SSH side needs. */
+export function sshEntryOf({ host: address, user, port, identityFile, proxyJump: jump }: SshHostSpec): SshEntry {
+  return { address, user, port, jump, identityFiles: identityFile === undefined ? [] : [identityFile] };
 }

@@ -110,12 +110,8 @@ export class HostSite implements Site {
       await callNode(await hostOfPart(this.#place, part), { do: "engine", layout: part.layout, engine });
       return [];
     });
-    const former = await formerSpecs(this.#place, name);
-    await rememberSpecs(
-      this.#place,
-      name,
-      former.map((spec) => ({ ...spec, engine })),
-    );
+    const specs = (await formerSpecs(this.#place, name)).map((spec) => ({ ...spec, engine }));
+    await rememberSpecs(this.#place, name, specs);
   }
 
   async workOn(
@@ -174,14 +170,12 @@ export function examineNodes(
   return Promise.all(
     partsOf(layout).map(async (part) => {
       const request = { do: "examine", withFiles, layout: part.layout } as const;
-      const answer = hostOfPart(place, part).then((host) => callNode(host, request));
-      return {
-        node: part.name,
-        answer: await answer.catch((error: unknown) => {
-          if (!isStormLabError(error)) throw error;
-          return error;
-        }),
-      };
+      try {
+        return { node: part.name, answer: await callNode(await hostOfPart(place, part), request) };
+      } catch (error) {
+        if (!isStormLabError(error)) throw error;
+        return { node: part.name, answer: error };
+      }
     }),
   );
 }

@@ -11,25 +11,16 @@ import type { Observed } from "../plan/make-plan.ts";
 import type { ProcessRow } from "../site/site.ts";
 
 /** `layout`: the node's part of the cluster; for `verify`, the whole cluster. */
-export type NodeRequest =
-  | {
-      readonly do: "observe";
-      readonly layout: ClusterLayout;
-      readonly files: readonly WantedFile[];
-      readonly folders: readonly string[];
-    }
-  | { readonly do: "up" | "down"; readonly layout: ClusterLayout; readonly plan: Plan }
-  | { readonly do: "verify"; readonly layout: ClusterLayout }
-  | { readonly do: "list"; readonly layout: ClusterLayout }
-  | { readonly do: "examine"; readonly layout: ClusterLayout; readonly withFiles: boolean }
-  | { readonly do: "engine"; readonly layout: ClusterLayout; readonly engine: ClusterSpec["engine"] }
-  | { readonly do: "start" | "stop"; readonly layout: ClusterLayout; readonly rows: readonly ProcessRow[] }
-  | {
-      readonly do: "signal";
-      readonly layout: ClusterLayout;
-      readonly rows: readonly ProcessRow[];
-      readonly signal: Signal;
-    };
+export type NodeRequest = { readonly layout: ClusterLayout } & (
+  | { readonly do: "observe"; readonly files: readonly WantedFile[]; readonly folders: readonly string[] }
+  | { readonly do: "up" | "down"; readonly plan: Plan }
+  | { readonly do: "verify" }
+  | { readonly do: "list" }
+  | { readonly do: "examine"; readonly withFiles: boolean }
+  | { readonly do: "engine"; readonly engine: ClusterSpec["engine"] }
+  | { readonly do: "start" | "stop"; readonly rows: readonly ProcessRow[] }
+  | { readonly do: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
+);
 
 export interface NodeAnswers {
   observe: PlainObserved;

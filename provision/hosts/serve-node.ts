@@ -41,7 +41,7 @@ async function answer(options: NodeServiceOptions, request: NodeRequest): Promis
       await site.applyDown(request.plan, { onStep });
       return null;
     case "verify":
-      await verifyCluster(place.runtime, { layout, started: [], checkpoint: () => {} });
+      await verifyCluster(place.runtime, layout);
       return null;
     case "list":
       return site.list();

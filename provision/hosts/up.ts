@@ -42,14 +42,10 @@ export async function planUpOnHosts(
   const missing = await place.hosts.missing(layout);
   const files = await planOwnFiles(place, layout, clusterFile);
   const leaving = (await leftParts(place, layout)).map((part) => planLeaving(place, part));
+  const within = layoutWithin(layout);
   const parts = await Promise.all(
     partsOf(layout).map(async (part) => {
-      const wanted = clusterFiles(
-        layoutWithin(layout),
-        readCopy(clusterFile).text,
-        programWords(layout.spec),
-        part.layout,
-      );
+      const wanted = clusterFiles(within, readCopy(clusterFile).text, programWords(layout.spec), part.layout);
       const machine = missing.find(({ node }) => node === part.name);
       return machine === undefined ? planNode(place, part, wanted, program) : planMachine(part, machine, wanted);
     }),

@@ -9,7 +9,7 @@ import { diskFull, refusedBecause } from "./ssh/errors.ts";
 
 /** The input of a program: a text, or a stream of bytes. */
 export type Input = string | AsyncIterable<Uint8Array>;
-export type RunWithBytes = Omit<RunOptions, "input"> & { readonly input?: Input };
+export type RunWithBytes = Omit<RunOptions, "input"> & { readonly input?: Input | undefined };
 
 interface Runner {
   readonly name: string;
@@ -46,10 +46,8 @@ export async function uploadFile(
 ): Promise<void> {
   const size = must(await runtime.fs.stat(local), local).size;
   const words = [remote, await checksumOf(runtime, local), mode?.toString(8) ?? ""];
-  const options = signal === undefined ? {} : { signal };
   const shell = async (script: string, input?: AsyncIterable<Uint8Array>): Promise<Ended> => {
-    const fed = input === undefined ? options : { ...options, input };
-    const ended = await host.run(["sh", "-c", script, "sh", ...words], fed);
+    const ended = await host.run(["sh", "-c", script, "sh", ...words], { input, signal });
     if (ended.code !== 0 && ended.code !== isDamaged) throw refusedBecause(host.name, remote, ended.stderr.trim());
     return ended;
   };

@@ -1,4 +1,6 @@
 /** Starts daemons of storm-lab on this machine. */
+
+import { dirname } from "node:path";
 import { type Child, type NetError, pause, type Runtime } from "../../src/base/index.ts";
 import { type ManagedProcess, readPidFile } from "./managed-process.ts";
 
@@ -29,7 +31,7 @@ export async function launchDaemon(
   { id, role, args, folder, outputFile, pidFile, env = {} }: DaemonStart,
   detached = true,
 ): Promise<LaunchedDaemon> {
-  await runtime.fs.makeDirectory(outputFile.slice(0, outputFile.lastIndexOf("/")));
+  await runtime.fs.makeDirectory(dirname(outputFile));
   const child = await runtime.processes.spawn({
     program: "storm-lab",
     args: [...args, "--pid-file", pidFile],

@@ -2,6 +2,8 @@
  * Finds the processes of a cluster by the pid files in its folder. Each daemon writes its id, and beside it, in `….pid.identity`, what
  * tells it from a later process with the same id. So a signal only ever goes to the process that has written the file.
  */
+
+import { dirname } from "node:path";
 import { exitCodes, pause, type Runtime, replaceFile, StormLabError, textOf } from "../../src/base/index.ts";
 
 export interface ManagedProcess {
@@ -18,7 +20,7 @@ export async function writePidFile(runtime: Runtime, path: string): Promise<void
   const other = await readPidFile(runtime, "other", path);
   if (other !== null && other.pid !== pid) throw daemonRuns(path, other.pid);
   const identity = runtime.processes.identity(pid) ?? "ended";
-  await runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+  await runtime.fs.makeDirectory(dirname(path));
   await replaceFile(runtime.fs, identityFile(path), Buffer.from(`${pid} ${identity}\n`));
   await replaceFile(runtime.fs, path, Buffer.from(`${pid}\n`));
 }

@@ -15,10 +15,9 @@ export async function runTool(
   { processes }: Pick<Runtime, "processes">,
   program: string,
   args: readonly string[],
-  env: Readonly<Record<string, string>> = {},
   onLine: (line: string) => void = () => {},
 ): Promise<ToolRun | null> {
-  const child = await processes.spawn({ program, args, env, output: "pipe" }).catch(() => null);
+  const child = await processes.spawn({ program, args, output: "pipe" }).catch(() => null);
   if (child === null) return null;
   const lines: string[] = [];
   child.onOutput((_stream, line) => {

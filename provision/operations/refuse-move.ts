@@ -15,11 +15,13 @@ import { folderOf, loadCluster, type Place } from "../site/place.ts";
 /** Throws SL-CLUSTER-MOVED. */
 export async function refuseMove(place: Place, spec: ClusterSpec): Promise<void> {
   const last = (await formerSpecs(place, spec.name)).at(-1);
-  const before = last ?? (await specWithoutHosts(place, spec.name));
-  if (before !== null && whereOf(before) !== whereOf(spec)) throw movedAway(spec, before);
-  if (before !== null && before.engine !== spec.engine) throw ofOtherEngine(spec, before);
+  const engine = await engineThere(place, spec.name);
+  if (engine === null) return;
+  const before: Seat = last ?? { target: "processes", home: "", engine };
+  if (whereOf(before) !== whereOf(spec)) throw movedAway(spec, before);
+  if (engine !== spec.engine) throw ofOtherEngine(spec, before);
   if (last !== undefined) refuseOrder(last, spec);
-  if (before?.engine === "apache-storm")
+  if (engine === "apache-storm")
     await refuseOlderStorm(place, last ?? (await loadCluster(place, spec.name)).spec, spec);
 }
 
@@ -100,12 +102,6 @@ function ofOtherEngine({ name, engine }: ClusterSpec, before: Seat): StormLabErr
       zh: `storm-lab migrate ${engine}   会把它的 topology 一起带过去`,
     },
   );
-}
-
-/** Returns null when there is no such cluster yet. */
-async function specWithoutHosts(place: Place, name: string): Promise<Seat | null> {
-  const engine = await engineThere(place, name);
-  return engine === null ? null : { target: "processes", home: "", engine };
 }
 
 /** Returns the engine whose state the nodes hold, whatever the cluster's file says. Null: there is no such cluster yet. */

@@ -16,17 +16,12 @@ export async function prepareUp(
   upgrade = false,
 ): Promise<PreparedUp> {
   await refuseMove(place, spec);
-  return prepareChange(place, spec, clusterFile, upgrade);
+  return (await siteToWrite(place, spec, clusterFile)).planUp(clusterFile, upgrade);
 }
 
 /** Also works for a cluster whose nodes still belong to another engine. It then shows what `up` will do later. */
-export async function prepareChange(
-  place: Place,
-  spec: ClusterSpec,
-  clusterFile: string,
-  upgrade = false,
-): Promise<PreparedUp> {
-  return (await siteToWrite(place, spec, clusterFile)).planUp(clusterFile, upgrade);
+export async function prepareChange(place: Place, spec: ClusterSpec, clusterFile: string): Promise<PreparedUp> {
+  return (await siteToWrite(place, spec, clusterFile)).planUp(clusterFile);
 }
 
 /** Writes the cluster's folder with start-all.sh and stop-all.sh, and starts nothing. The cluster must not exist yet. */
@@ -35,8 +30,6 @@ export async function layOut(place: Place, spec: ClusterSpec, clusterFile: strin
 }
 
 async function siteToWrite(place: Place, spec: ClusterSpec, clusterFile: string): Promise<Site> {
-  return siteOf(
-    place,
-    await withScheduler(place.runtime, await layoutToWrite(place, spec), readCopy(clusterFile).source),
-  );
+  const layout = await layoutToWrite(place, spec);
+  return siteOf(place, await withScheduler(place.runtime, layout, readCopy(clusterFile).source));
 }

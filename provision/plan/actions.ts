@@ -119,7 +119,6 @@ export function describeAction(action: Action): Text {
         zh: `等待 ${action.node.name} 的 ${action.count} 个 worker 重新运行，或转到别处`,
       };
     case "verify":
-      return action.what;
     case "machine":
       return action.what;
     case "hosts":

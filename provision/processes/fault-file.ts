@@ -2,6 +2,8 @@
  * The file that lists the faults on the network between a cluster's nodes. The daemons watch it, and cut or slow their own connections
  * (`src/base/runtime/faults`), since there is no cable to pull between two processes.
  */
+
+import { dirname } from "node:path";
 import { type FaultPlan, type NetworkFault, parseFaultPlan, replaceFile, textOf } from "../../src/base/index.ts";
 import { type ClusterLayout, faultFileOf, layoutWithin } from "../cluster/layout.ts";
 import { folderOf, type Place } from "../site/place.ts";
@@ -27,7 +29,7 @@ export function faultText(layout: ClusterLayout, faults: readonly NetworkFault[]
 /** Writes this machine's file. */
 export async function writeFaults(place: Place, layout: ClusterLayout, faults: readonly NetworkFault[]): Promise<void> {
   const path = faultFileOf(folderOf(place, layout.spec.name));
-  await place.runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+  await place.runtime.fs.makeDirectory(dirname(path));
   await replaceFile(place.runtime.fs, path, Buffer.from(faultText(layout, faults)));
 }
 

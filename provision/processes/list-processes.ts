@@ -1,6 +1,5 @@
 /** Lists the processes of a cluster on this machine. */
-import type { Runtime } from "../../src/base/index.ts";
-import { textOf } from "../../src/base/index.ts";
+import { type Runtime, textOf } from "../../src/base/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { ProcessRow } from "../site/site.ts";

@@ -67,7 +67,7 @@ export class LocalSite implements Site {
         started.push(one);
         return one;
       },
-      verify: () => verifyCluster(runtime, { layout, started, checkpoint }),
+      verify: () => verifyCluster(runtime, layout, started, checkpoint),
     });
   }
 

@@ -1,6 +1,5 @@
 /** Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files. */
-import type { Runtime } from "../../src/base/index.ts";
-import { namesIn, textOf } from "../../src/base/index.ts";
+import { namesIn, type Runtime, textOf } from "../../src/base/index.ts";
 import { isThere } from "../apache/get-software.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";

@@ -1,6 +1,6 @@
 /** Checks whether the daemons of a role answer. It asks them over HTTP, which all of them serve. */
 import type { Runtime } from "../../src/base/index.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, nodesWith } from "../cluster/layout.ts";
 
 /** A starting daemon is asked again soon. */
 const answerMs = 2000;
@@ -9,11 +9,11 @@ const question = "GET /metrics HTTP/1.1\r\nHost: storm-lab\r\nConnection: close\
 /** Returns `host:port` of the daemons that do not answer. */
 export async function silentDaemons(
   runtime: Runtime,
-  { daemons, nodes, ports }: ClusterLayout,
+  layout: ClusterLayout,
   wanted: "drpc" | "ui" | "prometheus",
 ): Promise<string[]> {
-  const port = wanted === "drpc" ? ports.drpcHttp : ports[wanted];
-  const hosts = nodes.filter(({ name }) => daemons.some(({ role, node }) => role === wanted && node === name));
+  const port = wanted === "drpc" ? layout.ports.drpcHttp : layout.ports[wanted];
+  const hosts = nodesWith(layout, wanted);
   const answers = await Promise.all(hosts.map(({ address }) => answersAt(runtime, address, port)));
   return hosts.flatMap(({ address }, index) => (answers[index] === true ? [] : [`${address}:${port}`]));
 }

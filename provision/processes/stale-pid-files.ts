@@ -1,6 +1,5 @@
 /** Removes pid files without a process, which a kill -9 or a power failure leaves behind. */
-import type { Runtime } from "../../src/base/index.ts";
-import { namesIn, textOf } from "../../src/base/index.ts";
+import { namesIn, type Runtime, textOf } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readPidFile, removeFiles } from "../machine/managed-process.ts";
 

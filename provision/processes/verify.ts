@@ -7,31 +7,27 @@ import { clusterSummary } from "./ask-nimbus.ts";
 import { silentDaemons } from "./silent-daemons.ts";
 import { daemonEnded } from "./start-errors.ts";
 
-export interface VerifyOptions {
-  readonly layout: ClusterLayout;
-  readonly started: readonly LaunchedDaemon[];
-  /** Throws when the user wants to stop. */
-  readonly checkpoint: () => void;
-}
-
 const patienceMs = 30_000;
 /** Java is slow to start, and Storm's supervisors are slow to register. */
 const javaPatienceMs = 120_000;
 const pollMs = 50;
 
-/** Rejects with SL-DAEMON-ENDED and SL-UP-DEADLINE. */
-export async function verifyCluster(runtime: Runtime, options: VerifyOptions): Promise<void> {
-  const { started, checkpoint } = options;
+/** `checkpoint` throws when the user wants to stop. Rejects with SL-DAEMON-ENDED and SL-UP-DEADLINE. */
+export async function verifyCluster(
+  runtime: Runtime,
+  layout: ClusterLayout,
+  started: readonly LaunchedDaemon[] = [],
+  checkpoint = () => {},
+): Promise<void> {
   const ended: LaunchedDaemon[] = [];
   for (const one of started) one.child.exited.then(() => ended.push(one)).catch(() => {});
-  const { layout } = options;
   const waitMs = layout.software.length === 0 ? patienceMs : javaPatienceMs;
   const deadlineMs = runtime.clock.monotonicMs() + waitMs;
   for (;;) {
     checkpoint();
     const [first] = ended;
     if (first !== undefined) throw await daemonEnded(runtime, first);
-    const missing = await missingOf(runtime, options);
+    const missing = await missingOf(runtime, layout);
     if (missing === null) return;
     if (runtime.clock.monotonicMs() > deadlineMs) throw notInTime(missing, layout, waitMs);
     await pause(runtime.timers, pollMs);
@@ -39,7 +35,7 @@ export async function verifyCluster(runtime: Runtime, options: VerifyOptions): P
 }
 
 /** Says what is still missing. Null: nothing. */
-async function missingOf(runtime: Runtime, { layout }: VerifyOptions): Promise<string | null> {
+async function missingOf(runtime: Runtime, layout: ClusterLayout): Promise<string | null> {
   const roles = await Promise.all(layout.zooKeepers.map((server) => roleOf(runtime, server)));
   if (!serves(roles)) return `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`;
   const summary = await clusterSummary(runtime, layout);

@@ -53,7 +53,7 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Gets each line of standard output as it comes, without its end. */
   readonly onLine?: (line: string) => void;
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface Ended {
@@ -67,7 +67,7 @@ export interface Ended {
 export interface UploadOptions {
   readonly mode?: number;
   readonly onProgress?: (sentBytes: number, totalBytes: number) => void;
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The storm-lab executable. */

@@ -1,5 +1,5 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
-import { type Child, exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
 import { askFourLetterWord, loadZooKeeperServer } from "../../src/zookeeper/index.ts";
 import { launchDaemon, portProblem } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
@@ -58,10 +58,10 @@ export async function runningPid(runtime: Runtime, seat: Seat): Promise<number |
 }
 
 /** Starts the server with its own output file. `detached`: it goes on when this process ends. */
-export async function startSeat(runtime: Runtime, seat: Seat, detached: boolean): Promise<Child> {
+export async function startSeat(runtime: Runtime, seat: Seat, detached: boolean): Promise<void> {
   const daemon = { id: `zookeeper${seat.id}`, role: "zookeeper", folder: seat.home };
   const args = ["zookeeper", "--config", seat.configFile];
-  return (await launchDaemon(runtime, { ...seat, ...daemon, args }, detached)).child;
+  await launchDaemon(runtime, { ...seat, ...daemon, args }, detached);
 }
 
 /** Sends SIGTERM, and SIGKILL after 10 s. Returns false when the server did not run. */

@@ -38,8 +38,6 @@ export async function writeEnsemble(
   for (const folder of ensembleFolders(layout)) await runtime.fs.makeDirectory(folder);
   const files = ensembleFiles(layout, program);
   for (const { path, text } of files) await runtime.fs.writeFile(path, Buffer.from(text));
-  await makeExecutable(
-    runtime,
-    files.filter(({ executable }) => executable === true).map(({ path }) => path),
-  );
+  const scripts = layout.seats.map(({ scriptFile }) => scriptFile);
+  await makeExecutable(runtime, scripts);
 }

@@ -33,13 +33,7 @@ export function orderedWords(words: readonly string[], table: readonly CommandSp
 }
 
 /** Finds options that the file's program got because they stand behind it in their short form. Returns each with its long form. */
-export function shortOptionsIn({
-  spec,
-  input,
-}: {
-  readonly spec: CommandSpec;
-  readonly input: CommandInput;
-}): string[][] {
+export function shortOptionsIn({ spec, input }: { readonly spec: CommandSpec; readonly input: CommandInput }) {
   if (spec.takesRest !== true || spec.args === undefined) return [];
   const names = optionsOf(spec).flatMap((option) => (option.passedOn === true ? [] : [option.flags.split(/[ ,]+/)]));
   return names.filter(([short = "", long]) => long?.startsWith("--") && input.rest.includes(short));

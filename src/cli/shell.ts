@@ -8,14 +8,18 @@ export function ownFile(): string {
   return must(ownCommand().at(-1), "a program that can be started");
 }
 
-export function isOnPath(program: string, path = process.env.PATH ?? ""): boolean {
-  return path.split(delimiter).some((folder) => folder !== "" && existsSync(join(folder, program)));
+/** Returns the program's file. Null: it is not on the PATH. */
+export function onPath(program: string, folders = (process.env.PATH ?? "").split(delimiter)): string | null {
+  return folders.flatMap((folder) => (folder === "" ? [] : [join(folder, program)])).find(existsSync) ?? null;
+}
+
+export function isOnPath(program: string): boolean {
+  return onPath(program) !== null;
 }
 
 /** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */
 export function aliasFor(file: string, path = process.env.PATH ?? ""): string | null {
   // npm and npx add folders to PATH that only their own children see.
-  const own = path.split(delimiter).filter((folder) => folder !== "" && !/[/\\]node_modules[/\\]/.test(`${folder}/`));
-  const isFound = own.some((folder) => existsSync(join(folder, "storm-lab")));
-  return isFound ? null : `alias storm-lab=${shellWord(file)}`;
+  const own = path.split(delimiter).filter((folder) => !/[/\\]node_modules[/\\]/.test(`${folder}/`));
+  return onPath("storm-lab", own) === null ? `alias storm-lab=${shellWord(file)}` : null;
 }

@@ -27,12 +27,15 @@ async function threeHosts() {
   await writeFile(program, `#!/bin/sh\nexec '${process.execPath}' '${launcher}' "$@"\n`);
   await chmod(program, 0o755);
   const hosts = [1, 2, 3].map((number) => new LocalHost(number, directory.path));
+  const runtime = realRuntime({ name: "steering", level: "error", self: { command: ["storm-lab"] } });
+  const access = { runtime, environment: {}, localUser: { name: "me", home: directory.path } };
+  const nobody = { askSecret: async () => null, acceptHostKey: async () => false };
   const place: Place = {
-    runtime: realRuntime({ name: "steering", level: "error", self: { command: ["storm-lab"] } }),
+    runtime,
     home: directory.join("steering"),
     program: ["storm-lab"],
     executable: program,
-    hosts: new HostPool((_spec, number) => (hosts[number - 1] as LocalHost).reached()),
+    hosts: new HostPool({ ...access, ...nobody }, (_spec, number) => (hosts[number - 1] as LocalHost).reached()),
     portHolder: () => Promise.resolve(null),
   };
   const home = hosts[0]?.home ?? "";

@@ -14,9 +14,9 @@ export interface ContainerNode {
 
 /** The limits of each node. Absent values mean no limit. */
 export interface ContainerLimits {
-  readonly memoryBytes?: number;
+  readonly memoryBytes?: number | undefined;
   /** The number of processors; 0.5 is half of one. */
-  readonly cpus?: number;
+  readonly cpus?: number | undefined;
 }
 
 export interface WantedContainer {

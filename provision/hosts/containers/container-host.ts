@@ -32,11 +32,6 @@ const exitCodeWaitMs = 10_000;
 /** The exit code after SIGKILL is 128 plus its number. */
 const killedCode = 137;
 
-export interface ContainerPlace {
-  readonly name: string;
-  readonly home: string;
-}
-
 export class ContainerHost implements Host {
   readonly name: string;
   /** The address on the cluster's network. */
@@ -48,7 +43,7 @@ export class ContainerHost implements Host {
   readonly #engine: Engine;
   readonly #container: string;
 
-  constructor(runtime: Runtime, engine: Engine, { name, home }: ContainerPlace, container: string) {
+  constructor(runtime: Runtime, engine: Engine, { name, home }: Pick<Host, "name" | "home">, container: string) {
     this.name = name;
     this.address = name;
     this.home = home;

@@ -5,7 +5,8 @@
 import { createHash } from "node:crypto";
 import { isStormLabError, pause, type Runtime } from "../../../src/base/index.ts";
 import type { Text } from "../../../src/language/index.ts";
-import { type Java, javaHere } from "../../apache/java.ts";
+import { type Java, javaFactsHere, javaHere, javaMin } from "../../apache/java.ts";
+import type { ClusterLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";
 import {
   type ContainerLimits,
@@ -33,11 +34,37 @@ export interface ContainersOptions extends EngineAccess {
   /** True: the containers get this machine's Java. Default: false. */
   readonly needsJava?: boolean;
   /** They get this one instead of the usual one. */
-  readonly newerJava?: Java;
+  readonly newerJava?: Java | undefined;
 }
 
 /** The name contains a host that means this machine. Podman would search registries otherwise. */
 const imageName = "localhost/storm-lab-node";
+
+/**
+ * Publishes the ports that clients use, with the same numbers as in a cluster of processes. storm-lab's own nodes get this machine's Java,
+ * too, if it has one that runs Java topologies.
+ */
+export async function containersOf(access: EngineAccess, layout: ClusterLayout): Promise<ContainersOptions> {
+  const { spec, nodes, daemons, software } = layout;
+  const { java, javaNeeded = javaMin } = await javaFactsHere(access.runtime, software);
+  const { memory, cpus } = spec.containers;
+  const unit = memory?.endsWith("g") === true ? 1024 ** 3 : 1024 ** 2;
+  return {
+    ...access,
+    cluster: spec.name,
+    home: spec.home,
+    limits: { memoryBytes: memory === undefined ? undefined : Number.parseInt(memory, 10) * unit, cpus },
+    needsJava: software.length > 0 || (typeof java !== "string" && java.version >= javaMin),
+    newerJava: javaNeeded > javaMin && typeof java !== "string" ? java : undefined,
+    nodes: nodes.map(({ name, address }) => ({
+      name,
+      address,
+      ports: daemons
+        .filter(({ node }) => node === name)
+        .flatMap(({ ports }) => ports.flatMap(({ port, isInner = false }) => (isInner ? [] : [port]))),
+    })),
+  };
+}
 
 /** Rejects with SL-CONTAINER-ENGINE, and with SL-HOST-LOST when the container does not run. */
 export async function reachContainer(options: Omit<ContainersOptions, "nodes">, name: string): Promise<Host> {

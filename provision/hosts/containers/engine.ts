@@ -85,8 +85,8 @@ async function sshOptions(
   const { hostname, port, username } = new URL(address);
   const target = await resolveTarget(runtime.fs, localUser, {
     address: hostname,
-    ...(port === "" ? {} : { port: Number(port) }),
-    ...(username === "" ? {} : { user: username }),
+    port: port === "" ? undefined : Number(port),
+    user: username === "" ? undefined : username,
   });
   const check = await openHostKeyCheck(runtime, target, acceptHostKey);
   return {

@@ -84,7 +84,7 @@ export function containerLost(node: string, cause?: unknown): StormLabError {
   });
 }
 
-export function programUnfit(program: string, reason: string, cause?: unknown): StormLabError {
+export function programUnfit(program: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-CONTAINER-PROGRAM",
     what: { en: `no image can be made with ${program}: ${reason}`, zh: `无法用 ${program} 构建镜像：${reason}` },
@@ -97,6 +97,5 @@ export function programUnfit(program: string, reason: string, cause?: unknown): 
       zh: "安装缺少的库或工具，或用 STORM_LAB_EXECUTABLE 指定 Linux 版的 storm-lab 可执行文件",
     },
     exitCode: exitCodes.preflight,
-    cause,
   });
 }

@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { posix } from "node:path";
 import { must, type Runtime, type TarContent, type TarEntry, tarOf, textFile } from "../../../src/base/index.ts";
 import { readFrom } from "../../machine/local-file.ts";
+import { runTool } from "../../machine/tool.ts";
 import type { ProgramFile } from "../../site/host.ts";
 import { programUnfit } from "./errors.ts";
 import { javaFiles } from "./java-files.ts";
@@ -25,65 +26,9 @@ export const healthFile = "/usr/local/lib/storm-lab/health";
 /** Nobody can work on a node without these tools. */
 const neededTools = ["bash", "cat", "chmod", "mkdir", "mv", "rm", "sed", "sh", "sha256sum", "sleep", "wc"];
 /** Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included. */
-const furtherTools = [
-  ...[
-    "awk",
-    "basename",
-    "cp",
-    "cut",
-    "date",
-    "dd",
-    "df",
-    "dirname",
-    "du",
-    "echo",
-    "env",
-    "false",
-    "find",
-    "free",
-    "grep",
-    "gzip",
-    "head",
-  ],
-  ...[
-    "hostname",
-    "id",
-    "ip",
-    "kill",
-    "less",
-    "ln",
-    "ls",
-    "mktemp",
-    "nc",
-    "nice",
-    "nohup",
-    "printf",
-    "ps",
-    "pwd",
-    "readlink",
-    "rmdir",
-    "seq",
-    "setsid",
-  ],
-  ...[
-    "sort",
-    "ss",
-    "stat",
-    "stty",
-    "tail",
-    "tar",
-    "tee",
-    "test",
-    "timeout",
-    "touch",
-    "tr",
-    "true",
-    "uname",
-    "uniq",
-    "xargs",
-    "yes",
-  ],
-];
+const furtherTools = `awk basename cp cut date dd df dirname du echo env false find free grep gzip head
+  hostname id ip kill less ln ls mktemp nc nice nohup printf ps pwd readlink rmdir seq setsid
+  sort ss stat stty tail tar tee test timeout touch tr true uname uniq xargs yes`.split(/\s+/);
 const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
 /** Older C libraries load these by name to look up an address, so no program lists them. */
 const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2"];
@@ -140,13 +85,8 @@ async function findLibraries(
 ): Promise<string[]> {
   const askLdd = async (files: readonly string[]) => {
     const lines: string[] = [];
-    try {
-      const child = await runtime.processes.spawn({ program: "ldd", args: files, output: "pipe" });
-      child.onOutput((_, line) => lines.push(line));
-      await child.exited;
-    } catch (error) {
-      throw programUnfit(program, "this machine has no ldd, which lists the libraries that it needs", error);
-    }
+    const run = await runTool(runtime, "ldd", files, (line) => lines.push(line));
+    if (run === null) throw programUnfit(program, "this machine has no ldd, which lists the libraries that it needs");
     return librariesIn(lines);
   };
   const { paths: needed, missing } = await askLdd([program, ...tools]);

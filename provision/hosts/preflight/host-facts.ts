@@ -79,11 +79,8 @@ export function lookAtHosts(place: Place, seenFromHere: ClusterLayout): Promise<
 function needsOf({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
   const count = (wanted: Daemon["role"]) => daemons.filter(({ role }) => role === wanted).length;
   const [zookeeper, nimbus, supervisor] = [count("zookeeper"), count("nimbus"), count("supervisor")];
-  return footprint(
-    { zookeeper, nimbus, supervisor, drpc: count("drpc"), ui: count("ui") },
-    spec.supervisors.slots,
-    spec,
-  );
+  const counts = { zookeeper, nimbus, supervisor, drpc: count("drpc"), ui: count("ui") };
+  return footprint(counts, spec.supervisors.slots, spec);
 }
 
 async function ask(
@@ -105,17 +102,9 @@ async function ask(
   const askedAtMs = clock.nowMs();
   let toldAtMs: number | null = null;
   try {
-    const words = [
-      "sh",
-      "-c",
-      // Starting Java takes time, so it is asked only where it is needed.
-      software.length > 0 ? `${probeScript}${javaScriptFor(software)}` : probeScript,
-      "sh",
-      host.home,
-      address,
-      ports.map(({ port }) => port).join(" "),
-      ...peers,
-    ];
+    // Starting Java takes time, so it is asked only where it is needed.
+    const script = software.length > 0 ? `${probeScript}${javaScriptFor(software)}` : probeScript;
+    const words = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
     const onLine = (): void => {
       toldAtMs ??= clock.nowMs();
     };

@@ -1,7 +1,7 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { type FileSystem, FsError } from "../../../src/base/index.ts";
-import { type IncludedTexts, includesOf, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
+import { includesOf, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
 
 const systemFolder = "/etc/ssh";
 const includedFilesMax = 100;
@@ -33,7 +33,7 @@ async function readConfig(fs: FileSystem, file: string, home: string, host: stri
     included.set(pattern, texts);
     wanted.push(...texts.flatMap(includesOf));
   }
-  return readSshConfig(text, host, included satisfies IncludedTexts);
+  return readSshConfig(text, host, included);
 }
 
 export function underHome(path: string, home: string): string {

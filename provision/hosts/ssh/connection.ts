@@ -20,9 +20,13 @@ export interface Connection extends AsyncDisposable {
 
 export interface ConnectContext {
   readonly runtime: Runtime;
+  /** The node's name, such as `node1`. */
   readonly name: string;
+  /** Asks for passwords, and for passphrases of keys. */
   readonly askSecret: AskSecret;
+  /** Called for a machine that was never seen before. */
   readonly acceptHostKey: AcceptHostKey;
+  /** Aborts the attempt to connect. */
   readonly signal?: AbortSignal;
   /** A machine that has not accepted the connection by then counts as off. Default: the time for any other answer. */
   readonly offAfterMs?: number;
@@ -159,13 +163,10 @@ export async function openChannel<T>(
   }
 }
 
-async function tunnel(jump: Connection, target: Target): Promise<Channel> {
-  try {
-    return await forward(jump, target.host, target.port);
-  } catch (error) {
-    if (isStormLabError(error)) throw error;
-    throw unreachable(target, error as Error);
-  }
+function tunnel(jump: Connection, target: Target): Promise<Channel> {
+  return forward(jump, target.host, target.port).catch((error: Error) => {
+    throw isStormLabError(error) ? error : unreachable(target, error);
+  });
 }
 
 /** Asks the host for a TCP connection. Rejects with NetError, SL-HOST-FORWARD and SL-HOST-LOST. */

@@ -6,6 +6,7 @@ import {
   type Socket,
   type SocketHandlers,
   type Timers,
+  within,
 } from "../../../src/base/index.ts";
 import { type Connection, forward } from "./connection.ts";
 import type { Channel } from "./library.ts";
@@ -13,18 +14,20 @@ import type { Channel } from "./library.ts";
 /** Rejects with NetError, SL-HOST-FORWARD and SL-HOST-LOST. */
 export async function connectFrom(runtime: Runtime, connection: Connection, options: ConnectOptions): Promise<Socket> {
   const { host, port, timeoutMs } = options;
-  const late = Promise.withResolvers<never>();
-  const timer = runtime.timers.after(timeoutMs, () =>
-    late.reject(new NetError("ETIMEDOUT", `connect ETIMEDOUT ${host}:${port} from ${connection.name}`)),
-  );
+  const late = (): never => {
+    throw new NetError("ETIMEDOUT", `connect ETIMEDOUT ${host}:${port} from ${connection.name}`);
+  };
   const opening = forward(connection, host, port);
   try {
-    return new ForwardedSocket(await Promise.race([opening, late.promise]), runtime, connection.over, options);
+    return new ForwardedSocket(
+      await within(runtime.timers, timeoutMs, opening, late),
+      runtime,
+      connection.over,
+      options,
+    );
   } catch (error) {
     opening.then((channel) => channel.destroy()).catch(() => {});
     throw error;
-  } finally {
-    timer.cancel();
   }
 }
 
@@ -58,32 +61,22 @@ class ForwardedSocket implements Socket {
   handle(handlers: SocketHandlers): void {
     if (this.#handlers !== null) throw new Error("Socket.handle was called twice");
     this.#handlers = handlers;
-    const unlessClosed = (tell: () => void) => (): void => {
-      if (!this.#isClosed) tell();
-    };
-    this.#channel.on(
-      "drain",
-      unlessClosed(() => handlers.drain?.()),
-    );
-    this.#channel.on(
-      "end",
-      unlessClosed(() => {
-        if (this.#lost.aborted) return;
-        if (handlers.end === undefined) this.end();
-        else handlers.end();
-      }),
-    );
-    this.#channel.on(
-      "close",
-      unlessClosed(() => {
-        this.#isClosed = true;
-        if (this.#lost.aborted) handlers.close(new NetError("ECONNRESET", "the connection to the host broke"));
-        else handlers.close();
-      }),
-    );
-    this.#channel.on("data", (bytes: Uint8Array) => {
-      if (!this.#isClosed) handlers.data(bytes);
+    const whileOpen = (event: string, tell: (bytes: Uint8Array) => void) =>
+      this.#channel.on(event, (bytes: Uint8Array) => {
+        if (!this.#isClosed) tell(bytes);
+      });
+    whileOpen("drain", () => handlers.drain?.());
+    whileOpen("end", () => {
+      if (this.#lost.aborted) return;
+      if (handlers.end === undefined) this.end();
+      else handlers.end();
     });
+    whileOpen("close", () => {
+      this.#isClosed = true;
+      if (this.#lost.aborted) handlers.close(new NetError("ECONNRESET", "the connection to the host broke"));
+      else handlers.close();
+    });
+    whileOpen("data", (bytes) => handlers.data(bytes));
   }
 
   write(bytes: Uint8Array): boolean {

@@ -1,6 +1,6 @@
 /** Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one. */
 import { dirname } from "node:path";
-import type { FileSystem, Runtime, StormLabError } from "../../../src/base/index.ts";
+import type { Runtime, StormLabError } from "../../../src/base/index.ts";
 import { textOf } from "./config-files.ts";
 import { hostKeyChanged, hostKeyRevoked, hostKeyUnknown } from "./errors.ts";
 import {
@@ -96,16 +96,12 @@ function keyOf(blob: Uint8Array): HostKey {
   return { type: bytes.toString("latin1", 4, 4 + bytes.readUInt32BE(0)), base64: bytes.toString("base64") };
 }
 
-async function keep(runtime: Runtime, target: Target, key: HostKey): Promise<void> {
+async function keep({ fs, random }: Runtime, target: Target, key: HostKey): Promise<void> {
   const [file] = target.knownHostsFiles;
   if (file === undefined) return;
-  const salt = target.hashKnownHosts ? runtime.random.bytes(saltBytes) : undefined;
+  const salt = target.hashKnownHosts ? random.bytes(saltBytes) : undefined;
   const line = knownHostsLine(knownName(target.keyName, target.keyPort), key, salt);
-  await runtime.fs.makeDirectory(dirname(file));
-  await appendLine(runtime.fs, file, line);
-}
-
-async function appendLine(fs: FileSystem, file: string, line: string): Promise<void> {
+  await fs.makeDirectory(dirname(file));
   const before = await textOf(fs, file);
   const handle = await fs.open(file, "append");
   try {

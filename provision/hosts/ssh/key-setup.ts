@@ -1,6 +1,7 @@
 /** Sets up a login without a password, like `ssh-keygen` and `ssh-copy-id`: the host gets our public key. */
 import { dirname, join } from "node:path";
 import { exitCodes, isStormLabError, type Runtime, StormLabError } from "../../../src/base/index.ts";
+import { runTool } from "../../machine/tool.ts";
 import { textOf } from "./config-files.ts";
 import { refusedBecause } from "./errors.ts";
 import { loadSshLibrary } from "./library.ts";
@@ -60,7 +61,8 @@ async function ownPublicKey(runtime: Runtime, identityFiles: readonly string[], 
     if (key !== null) return key;
   }
   const file = identityFiles[0] ?? join(home, ".ssh", "id_ed25519");
-  await makeKey(runtime, file);
+  await runtime.fs.makeDirectory(dirname(file));
+  await runTool(runtime, "ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", file]);
   const key = await publicKeyOf(runtime, file);
   if (key === null) throw noOwnKey(file);
   return key;
@@ -77,18 +79,7 @@ async function publicKeyOf({ fs }: Runtime, file: string): Promise<string | null
   return key === undefined || key instanceof Error ? null : `${key.type} ${key.getPublicSSH().toString("base64")}`;
 }
 
-async function makeKey(runtime: Runtime, file: string): Promise<void> {
-  await runtime.fs.makeDirectory(dirname(file));
-  try {
-    const args = ["-q", "-t", "ed25519", "-N", "", "-f", file];
-    const child = await runtime.processes.spawn({ program: "ssh-keygen", args, output: "pipe" });
-    await child.exited;
-  } catch (error) {
-    throw noOwnKey(file, error);
-  }
-}
-
-function noOwnKey(file: string, cause?: unknown): StormLabError {
+function noOwnKey(file: string): StormLabError {
   return new StormLabError({
     code: "SL-HOST-OWN-KEY",
     what: { en: `${file} has no SSH key, and none could be made`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
@@ -98,6 +89,5 @@ function noOwnKey(file: string, cause?: unknown): StormLabError {
       zh: "如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519",
     },
     exitCode: exitCodes.access,
-    cause,
   });
 }

@@ -4,43 +4,25 @@ import type { Ended, Host, PersonsTerminal, UploadOptions } from "../../site/hos
 import { joinTerminal, shellWords } from "../shell.ts";
 import { type RunWithBytes, uploadFile } from "../upload.ts";
 import { runCommand } from "./command.ts";
-import { type Connection, connect, openChannel } from "./connection.ts";
+import { type ConnectContext, type Connection, connect, openChannel } from "./connection.ts";
 import { fileRefused } from "./errors.ts";
 import { connectFrom } from "./forwarded-socket.ts";
-import type { AcceptHostKey } from "./host-keys.ts";
 import type { Channel } from "./library.ts";
-import type { AskSecret } from "./login.ts";
 import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
 
-export interface SshHostOptions extends SshEntry {
+/** Without `askSecret` there are no secrets. Without `acceptHostKey`, a machine that was never seen before is refused. */
+export interface SshHostOptions extends SshEntry, Partial<ConnectContext> {
   readonly runtime: Runtime;
-  /** The node's name, such as `node1`. */
   readonly name: string;
   /** STORM_LAB_HOME on the host, relative to the user's home folder. It is created when it is missing. Default `.storm-lab`. */
   readonly home?: string;
   readonly localUser: LocalUser;
-  /** Default: there are no secrets. */
-  readonly askSecret?: AskSecret;
-  /** Called for a machine that was never seen before. Default: refuses it. */
-  readonly acceptHostKey?: AcceptHostKey;
-  /** Aborts the attempt to connect. */
-  readonly signal?: AbortSignal;
-  /** A machine that has not accepted the connection by then counts as off. Default: 10 s. */
-  readonly offAfterMs?: number;
 }
 
 export async function openSshHost(options: SshHostOptions): Promise<Host> {
-  const { runtime, name, home = ".storm-lab", signal, offAfterMs } = options;
+  const { runtime, home = ".storm-lab", askSecret = async () => null, acceptHostKey = async () => false } = options;
   const target = await resolveTarget(runtime.fs, options.localUser, options);
-  const context = {
-    runtime,
-    name,
-    askSecret: options.askSecret ?? (async () => null),
-    acceptHostKey: options.acceptHostKey ?? (async () => false),
-    ...(signal === undefined ? {} : { signal }),
-    ...(offAfterMs === undefined ? {} : { offAfterMs }),
-  };
-  const connection = await connect(context, target);
+  const connection = await connect({ ...options, askSecret, acceptHostKey }, target);
   try {
     return new SshHost(runtime, connection, target.host, await makeHome(runtime, connection, home));
   } catch (error) {
@@ -87,8 +69,16 @@ class SshHost implements Host {
     return runCommand(this.#runtime, this.#connection, words, options);
   }
 
-  shell(terminal: PersonsTerminal): Promise<number | null> {
-    return remoteShell(this.#runtime, this.#connection, this.home, terminal);
+  async shell(terminal: PersonsTerminal): Promise<number | null> {
+    const { columns: cols, rows } = terminal.size();
+    const command = shellWords(this.home).map(shellWord).join(" ");
+    const ended = Promise.withResolvers<number | null>();
+    const channel = await openChannel<Channel>(this.#runtime, this.#connection, (client, got) =>
+      client.exec(command, { pty: { term: terminal.type, cols, rows } }, (error, opened) => got(error, () => opened)),
+    );
+    channel.on("close", (code?: number | null) => ended.resolve(code ?? null));
+    await joinTerminal(channel, terminal, (size) => channel.setWindow(size.rows, size.columns, 0, 0));
+    return ended.promise;
   }
 
   connect(options: ConnectOptions): Promise<Socket> {
@@ -102,22 +92,4 @@ class SshHost implements Host {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#connection[Symbol.asyncDispose]();
   }
-}
-
-/** Returns the shell's exit code. Null: a signal has ended it, or the host was lost. */
-async function remoteShell(
-  runtime: Runtime,
-  connection: Connection,
-  home: string,
-  terminal: PersonsTerminal,
-): Promise<number | null> {
-  const { columns: cols, rows } = terminal.size();
-  const command = shellWords(home).map(shellWord).join(" ");
-  const ended = Promise.withResolvers<number | null>();
-  const channel = await openChannel<Channel>(runtime, connection, (client, got) =>
-    client.exec(command, { pty: { term: terminal.type, cols, rows } }, (error, opened) => got(error, () => opened)),
-  );
-  channel.on("close", (code?: number | null) => ended.resolve(code ?? null));
-  await joinTerminal(channel, terminal, (size) => channel.setWindow(size.rows, size.columns, 0, 0));
-  return ended.promise;
 }

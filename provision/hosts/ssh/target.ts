@@ -8,11 +8,11 @@ import { loopingJumps } from "./errors.ts";
 export interface SshEntry {
   /** An address, a name, or a `Host` of the user's ~/.ssh/config, which fills in absent values. */
   readonly address: string;
-  readonly port?: number;
-  readonly user?: string;
+  readonly port?: number | undefined;
+  readonly user?: string | undefined;
   readonly identityFiles?: readonly string[];
   /** `user@host:port`, or several separated by commas, which are used in turn. `none`: a direct connection. */
-  readonly jump?: string;
+  readonly jump?: string | undefined;
 }
 
 /** The user of this machine. */
@@ -20,7 +20,7 @@ export interface LocalUser {
   readonly name: string;
   readonly home: string;
   /** The value of SSH_AUTH_SOCK. */
-  readonly agentSocket?: string;
+  readonly agentSocket?: string | undefined;
 }
 
 export interface Target {
@@ -92,9 +92,9 @@ async function lastJump(
   const [, user, host = last, port] = /^(?:ssh:\/\/)?(?:([^@]+)@)?(\[[^\]]+\]|[^:]+)(?::(\d+))?$/.exec(last) ?? [];
   const entry: SshEntry = {
     address: host.replaceAll(/[[\]]/g, ""),
-    ...(user === undefined ? {} : { user }),
-    ...(port === undefined ? {} : { port: Number(port) }),
-    ...(names.length === 0 ? {} : { jump: names.join(",") }),
+    user,
+    port: port === undefined ? undefined : Number(port),
+    jump: names.length === 0 ? undefined : names.join(","),
   };
   return resolveTarget(fs, me, entry, jumps + 1);
 }

@@ -1,5 +1,5 @@
 /** `storm-lab drpc bench` measures how many calls a second a function answers, and how long each takes for its clients. */
-import { exitCodes } from "../../base/index.ts";
+import { exitCodes, messageOf } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { callOptions, openServers, timeoutMsOf } from "./drpc-call.ts";
 import { wholeNumber, wholeNumberOf } from "./option-values.ts";
@@ -64,7 +64,7 @@ export const drpcBenchCommand: CommandSpec = {
         await client.execute(functionName, args, { timeoutMs, signal });
         tookMs.push(clock.monotonicMs() - beganMs);
       } catch (error) {
-        const told = error instanceof Error ? error.message : String(error);
+        const told = messageOf(error);
         failures.set(told, (failures.get(told) ?? 0) + 1);
       }
     };

@@ -44,8 +44,5 @@ export function tellsRetry(context: CommandContext): (error: Error, delayMs: num
 /** Throws SL-TOPOLOGY-NAME. */
 export async function checkNames(names: readonly string[]): Promise<void> {
   const { validateTopologyName } = await import("../../topology/index.ts");
-  for (const name of names) {
-    const check: (value: unknown) => asserts value is string = validateTopologyName;
-    check(name);
-  }
+  names.forEach(validateTopologyName);
 }

@@ -1,14 +1,13 @@
 /** `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id, so its pid file stays right. */
-import { existsSync } from "node:fs";
-import { delimiter, join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { exitCodes, StormLabError } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
+import { onPath } from "../shell.ts";
 import { pidFileOption } from "./pid-file.ts";
 
 export const prometheusCommand: CommandSpec = {
   name: "prometheus",
   hidden: true,
-  examples: [],
   summary: { en: "run this machine's Prometheus for a cluster", zh: "为集群运行本机的 Prometheus" },
   options: [
     { flags: "--config <file>", summary: { en: "its prometheus.yml", zh: "它的 prometheus.yml" } },
@@ -16,7 +15,7 @@ export const prometheusCommand: CommandSpec = {
     pidFileOption,
   ],
   run: async (context, { options }) => {
-    const program = installedPrometheus();
+    const program = onPath("prometheus");
     if (program === null) throw notInstalled();
     const runtime = context.openRuntime({ name: "prometheus" });
     const { writePidFile } = await import("../../../provision/index.ts");
@@ -30,12 +29,6 @@ export const prometheusCommand: CommandSpec = {
     throw new Error("this Node cannot become another program");
   },
 };
-
-/** Returns the path of the program. Null: it is not on the PATH. */
-export function installedPrometheus(): string | null {
-  const folders = (process.env.PATH ?? "").split(delimiter);
-  return folders.map((folder) => join(folder, "prometheus")).find(existsSync) ?? null;
-}
 
 function notInstalled(): StormLabError {
   return new StormLabError({

@@ -7,6 +7,7 @@ import type { FaultKind, SimulationEvent, SimulationReport } from "../../simulat
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { badOption, wholeNumber } from "./option-values.ts";
+import { markOf } from "./texts.ts";
 
 export const simulateCommand: CommandSpec = {
   name: "simulate",
@@ -137,12 +138,8 @@ async function runWhole(
   const words = wordsOf[language];
   const nodes = wholeNumber("--nodes", options.nodes, 1, nodesMax);
   // One slot stays free, so that a topology can move to it.
-  const topologies = wholeNumber(
-    "--topologies",
-    options.topologies,
-    0,
-    Math.min(topologiesMax, nodes * slotPorts.length - 1),
-  );
+  const topologiesHere = Math.min(topologiesMax, nodes * slotPorts.length - 1);
+  const topologies = wholeNumber("--topologies", options.topologies, 0, topologiesHere);
   const durationMs = wholeNumber("--duration", options.duration, 1, durationSecsMax) * 1000;
   const acts = simulation.readActs(typeof options.do === "string" ? options.do : "", nodes);
   if (typeof acts === "string")
@@ -167,15 +164,12 @@ async function runWhole(
   return report.well ? exitCodes.done : exitCodes.bug;
 }
 
-function tell({ stdout, globals }: CommandContext, report: SimulationReport, simulation: Simulation): void {
-  const { checkLine, wordsOf } = simulation;
+function tell(context: CommandContext, report: SimulationReport, { checkLine, wordsOf }: Simulation): void {
+  const { stdout, globals } = context;
   const words = wordsOf[globals.language];
-  const marks = globals.ascii ? ["ok", "!!"] : ["✓", "✗"];
-  const mark = (holds: boolean) =>
-    holds ? stdout.style("green", marks[0] ?? "") : stdout.style("red", marks[1] ?? "");
   stdout.write(`\n${words.verdict(report)}\n`);
-  for (const check of report.checks) stdout.write(`${mark(check.holds)} ${checkLine(check, words)}\n`);
-  for (const what of report.violations) stdout.write(`${mark(false)} ${what}\n`);
+  for (const check of report.checks) stdout.write(`${markOf(context, check.holds)} ${checkLine(check, words)}\n`);
+  for (const what of report.violations) stdout.write(`${markOf(context, false)} ${what}\n`);
 }
 
 function kindsOf(value: unknown, kinds: readonly FaultKind[]): readonly FaultKind[] {

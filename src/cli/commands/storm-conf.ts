@@ -93,14 +93,8 @@ export async function openClient(context: CommandContext, input: CommandInput, n
   const runtime = context.openRuntime({ name, level: "error" });
   const { conf, file, ...ifOwn } = await readConfFile(context, runtime, input, "client");
   const own = file === null ? null : clusterOf(file);
-  const seat = {
-    runtime,
-    isBehindJump: false,
-    conf,
-    file,
-    ifOwn,
-    cluster: own ?? conf.texts("nimbus.seeds").join(", "),
-  };
+  const cluster = own ?? conf.texts("nimbus.seeds").join(", ");
+  const seat = { runtime, isBehindJump: false, conf, file, ifOwn, cluster };
   // A cluster that is not on hosts over SSH needs nothing more.
   if (own === null || !readFileSync(clusterFileOf(own), "utf8").includes("ssh")) return seat;
   const { loadCluster } = await import("../../../provision/index.ts");

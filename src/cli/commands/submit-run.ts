@@ -65,8 +65,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput): P
   // A dry run needs no cluster.
   if (input.options.dryRun !== true) await tellEngine(context, ifOwn, client.calls);
   const [submitted] = await submitFile(doing, file, input.rest);
-  if (context.globals.output === "text" && submitted !== undefined && input.options.dryRun !== true)
-    tellNext(context, submitted.name, input.options);
+  if (submitted !== undefined && input.options.dryRun !== true) tellNext(context, submitted.name, input.options);
   return exitCodes.done;
 }
 

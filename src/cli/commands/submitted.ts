@@ -3,7 +3,7 @@ import { pause, type Runtime, shellWord, visibleText } from "../../base/index.ts
 import type { NimbusClient, UploadProgress } from "../../client/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "../../wire/thrift/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { commandSay } from "./texts.ts";
+import { commandSay, tellPerson } from "./texts.ts";
 
 /** The maximum time until every executor has a slot. */
 const placedWithinMs = 30_000;
@@ -59,21 +59,18 @@ export function tellSubmitted(
 }
 
 function workersOf(executors: readonly ExecutorSummary[]): { readonly place: string; readonly executors: string[] }[] {
-  const places = new Map<string, string[]>();
-  const sorted = [...executors].sort((a, b) => a.executor_info.task_start - b.executor_info.task_start);
-  for (const { host, port, component_id, executor_info } of sorted) {
-    const place = `${host}:${port}`;
-    const text = `${component_id}[${executor_info.task_start}-${executor_info.task_end}]`;
-    places.set(place, [...(places.get(place) ?? []), text]);
-  }
-  return [...places].sort(([a], [b]) => (a < b ? -1 : 1)).map(([place, texts]) => ({ place, executors: texts }));
+  const sorted = executors.toSorted((a, b) => a.executor_info.task_start - b.executor_info.task_start);
+  const textOf = ({ component_id, executor_info: { task_start, task_end } }: ExecutorSummary) =>
+    `${component_id}[${task_start}-${task_end}]`;
+  const places = [...Map.groupBy(sorted, ({ host, port }) => `${host}:${port}`)];
+  return places.sort(([a], [b]) => (a < b ? -1 : 1)).map(([place, own]) => ({ place, executors: own.map(textOf) }));
 }
 
 export function tellNext(context: CommandContext, topology: string, { config }: CommandInput["options"]): void {
   // `status` looks at a cluster that `up` made.
   const words = ["list", ...(config === undefined ? ["status"] : []), `kill ${shellWord(topology)} -w 0`];
   const commands = words.map((word) => `storm-lab ${word}`).join("   ");
-  context.stdout.write(`\n${commandSay(context)("next")}  ${context.hint(commands)}\n`);
+  tellPerson(context, `\n${commandSay(context)("next")}  ${context.hint(commands)}\n`);
 }
 
 /** Draws a progress bar on a terminal, and removes it when everything is sent. Elsewhere it prints nothing. */

@@ -2,7 +2,7 @@
  * The texts that commands show to people. Data for programs (`-o json`), lines that Storm's own commands print in exactly these words
  * (list, kill, activate, monitor …), and logs are elsewhere.
  */
-import { type Catalogue, type Say, speaker } from "../../language/index.ts";
+import { type Catalogue, type Row, type Say, speaker, table } from "../../language/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
 export type CommandSay = Say<keyof typeof texts>;
@@ -24,6 +24,22 @@ export function answer(
   text: string,
 ): void {
   stdout.write(globals.output === "text" ? text : `${JSON.stringify(data)}\n`);
+}
+
+/** Prints `text` for a person, and nothing for a program. */
+export function tellPerson({ globals, stdout }: Pick<CommandContext, "globals" | "stdout">, text: string): void {
+  if (globals.output === "text") stdout.write(text);
+}
+
+export function tableText(rows: readonly Row[]): string {
+  return `${table(rows)
+    .map((line) => line.trimEnd())
+    .join("\n")}\n`;
+}
+
+/** Returns the sign in front of a line that says whether something is well. */
+export function markOf({ globals: { ascii }, stdout }: CommandContext, isWell: boolean): string {
+  return isWell ? stdout.style("green", ascii ? "ok" : "✓") : stdout.style("red", ascii ? "!!" : "✗");
 }
 
 /** For sentences that programs also read. These are in English. */

@@ -1,9 +1,10 @@
 /** `storm-lab kill NAME…` kills topologies, with Storm's options. */
-import { exitCodes, isStormLabError } from "../../base/index.ts";
+import { exitCodes, isStormLabError, messageOf } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { wholeNumberOf } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
+import { tellPerson } from "./texts.ts";
 
 export const killCommand: CommandSpec = {
   name: "kill",
@@ -40,24 +41,21 @@ export const killCommand: CommandSpec = {
     const names = input.args.names as readonly string[];
     await checkNames(names);
     const wait = wholeNumberOf("--wait-time-secs", input.options.waitTimeSecs, 0);
-    const failures: unknown[] = [];
     const killed: string[] = [];
     await withNimbus(context, input, "kill", async (calls) => {
       for (const name of names) {
         try {
           await calls.killTopologyWithOpts({ name, options: { wait_secs: wait } });
           killed.push(name);
-          if (context.globals.output === "text") context.stdout.write(`Killed topology: ${name}\n`);
+          tellPerson(context, `Killed topology: ${name}\n`);
         } catch (error) {
           if (input.options.ignoreErrors !== true) throw error;
-          failures.push(error);
           const code = isStormLabError(error) ? `${error.code} ` : "";
-          context.stderr.write(`${code}${error instanceof Error ? error.message : String(error)}\n`);
+          context.stderr.write(`${code}${messageOf(error)}\n`);
         }
       }
     });
     if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify({ killed })}\n`);
-    if (failures.length === 0) return exitCodes.done;
-    return exitCodes.partlyDone;
+    return killed.length === names.length ? exitCodes.done : exitCodes.partlyDone;
   },
 };

@@ -1,6 +1,5 @@
 /** Does the work of the `zk` commands. Each command opens a client of its own. */
 import { exitCodes, StormLabError, shellWord } from "../../base/index.ts";
-import { textIn } from "../../language/index.ts";
 import { dataJson, dataText, statJson, statText } from "../../state/index.ts";
 import {
   type AuthInfo,
@@ -15,7 +14,7 @@ import {
   type ZooKeeperClient,
 } from "../../zookeeper/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { badOption, wholeNumber } from "./option-values.ts";
+import { badOption, wholeNumber, wholeNumberOf } from "./option-values.ts";
 import { type ClientSeat, openClient } from "./storm-conf.ts";
 import { answer } from "./texts.ts";
 
@@ -64,13 +63,10 @@ async function openServers(
   input: CommandInput,
 ): Promise<Pick<ClientSeat, "runtime" | "isBehindJump"> & { servers: string; auth: readonly AuthInfo[] }> {
   const { server } = input.options;
-  if (server !== undefined)
-    return {
-      runtime: context.openRuntime({ name: "zk", level: "error" }),
-      isBehindJump: false,
-      servers: String(server),
-      auth: [],
-    };
+  if (server !== undefined) {
+    const runtime = context.openRuntime({ name: "zk", level: "error" });
+    return { runtime, isBehindJump: false, servers: String(server), auth: [] };
+  }
   const { zooKeeperAuth, zooKeeperServers } = await import("../../conf/index.ts");
   const { runtime, isBehindJump, conf } = await openClient(context, input, "zk");
   return { runtime, isBehindJump, servers: zooKeeperServers(conf), auth: zooKeeperAuth(conf) };
@@ -108,11 +104,8 @@ async function get({ context, client, input, path }: Call): Promise<void> {
   if (node === null) throw noNode(path);
   const raw = input.options.raw === true;
   const stat = input.options.stat === true ? statText(node.stat) : "";
-  answer(
-    context,
-    { path, ...dataJson(path, node.data, raw), stat: statJson(node.stat) },
-    `${dataText(path, node.data, raw)}${stat}`,
-  );
+  const data = { path, ...dataJson(path, node.data, raw), stat: statJson(node.stat) };
+  answer(context, data, `${dataText(path, node.data, raw)}${stat}`);
 }
 
 async function stat({ context, client, path }: Call): Promise<void> {
@@ -154,14 +147,13 @@ async function remove({ context, client, input, path }: Call): Promise<void> {
 
 /** A single command could delete the state of a whole cluster. */
 async function agreeToDelete(context: CommandContext, path: string, count: number): Promise<void> {
-  const { confirm, needsYes, notAgreed } = await import("./cluster/confirm.ts");
+  const { canAsk, confirm, needsYes, notAgreed } = await import("./cluster/confirm.ts");
   const deed = {
     en: `delete ${path} with ${count - 1} nodes below it`,
     zh: `删除 ${path} 和它下面的 ${count - 1} 个节点`,
   };
-  const { globals, stdout } = context;
-  if (!stdout.interactive || globals.output !== "text") throw needsYes([deed]);
-  const text = textIn(globals.language, deed);
+  if (!canAsk(context)) throw needsYes([deed]);
+  const text = deed[context.globals.language];
   if (!(await confirm(context, `${text.slice(0, 1).toUpperCase()}${text.slice(1)}?`)))
     throw notAgreed({
       en: `storm-lab zk ls -R ${shellWord(path)}   shows what would be deleted`,
@@ -170,8 +162,7 @@ async function agreeToDelete(context: CommandContext, path: string, count: numbe
 }
 
 async function watch({ context, client, input, path }: Call): Promise<void> {
-  const max =
-    input.options.count === undefined ? Number.POSITIVE_INFINITY : wholeNumber("--count", input.options.count, 0);
+  const max = wholeNumberOf("--count", input.options.count, 0) ?? Number.POSITIVE_INFINITY;
   const { promise: enough, resolve } = Promise.withResolvers<void>();
   let told = 0;
   const tell = (event: WatchEvent) => {
@@ -212,7 +203,7 @@ function textOf({ args }: CommandInput): Buffer | null {
 }
 
 function versionOf({ options }: CommandInput): number {
-  return options.expectVersion === undefined ? -1 : wholeNumber("--expect-version", options.expectVersion, 0);
+  return wholeNumberOf("--expect-version", options.expectVersion, 0) ?? -1;
 }
 
 function authOf(text: string): { scheme: string; auth: Buffer } {

@@ -15,10 +15,10 @@ import {
   stopSeat,
   writeEnsemble,
 } from "../../../provision/index.ts";
-import { type Child, exitCodes, ownCommand, pause, type Runtime, StormLabError, shellWord } from "../../base/index.ts";
+import { exitCodes, ownCommand, pause, type Runtime, StormLabError, shellWord, textOf } from "../../base/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { wholeNumber } from "./option-values.ts";
-import { type CommandSay, commandSay } from "./texts.ts";
+import { answer, type CommandSay, commandSay, tellPerson } from "./texts.ts";
 
 /**
  * Writes the files if they do not exist, and starts the servers that do not run. Then it stays in the foreground, or returns if
@@ -39,14 +39,13 @@ export async function runEnsemble(context: CommandContext, { options }: CommandI
   if (found === null) await writeEnsemble(runtime, layout, ownCommand());
   say(context, found === null ? "wroteServers" : "foundServers", { count, folder: `${dir}/zk-cluster` });
   const background = options.background === true;
-  const children = new Map<Seat, Child>();
-  for (const seat of idle) children.set(seat, await startSeat(runtime, seat, background));
+  for (const seat of idle) await startSeat(runtime, seat, background);
   try {
     await awaitQuorum(context, runtime, layout, layout.seats);
     await report(context, runtime, layout);
-    if (!background) await stayInFront(context, runtime, layout, children);
+    if (!background) await stayInFront(context, runtime, layout, idle);
   } catch (error) {
-    for (const seat of children.keys()) await stopSeat(runtime, seat);
+    for (const seat of idle) await stopSeat(runtime, seat);
     throw error;
   }
 }
@@ -97,14 +96,14 @@ async function awaitQuorum(
 ): Promise<void> {
   const deadlineMs = runtime.clock.monotonicMs() + quorumPatienceMs;
   for (;;) {
-    const states = await Promise.all(layout.seats.map((seat) => statusOf(runtime, seat)));
-    const ended = states.find(({ id, role }) => role === "stopped" && seats.some((seat) => seat.id === id));
-    if (ended !== undefined) throw await startFailed(runtime, layout, ended);
+    const states = await statesOf(runtime, layout);
+    const ended = seats.find((seat) => states.some(({ id, role }) => role === "stopped" && seat.id === id));
+    if (ended !== undefined) throw await startFailed(runtime, ended);
     const running = states.filter(({ role }) => role !== "stopped").length;
     const serving = states.filter(({ role }) => role !== "stopped" && role !== "looking");
     const leads = serving.some(({ role }) => role === "leader" || role === "standalone");
-    // Less than a majority runs, so waiting cannot help. The user must start the other servers.
     if (leads && serving.length === running) return;
+    // Less than a majority runs, so waiting cannot help. The user must start the other servers.
     if (running <= layout.seats.length / 2) return;
     if (context.interrupted.aborted) return;
     if (runtime.clock.monotonicMs() > deadlineMs) throw noQuorum(states);
@@ -117,45 +116,41 @@ async function stayInFront(
   context: CommandContext,
   runtime: Runtime,
   layout: EnsembleLayout,
-  children: ReadonlyMap<Seat, Child>,
+  started: readonly Seat[],
 ): Promise<void> {
   say(context, "ctrlCStops");
-  let before: readonly ServerStatus[] = await Promise.all(layout.seats.map((seat) => statusOf(runtime, seat)));
+  let before = await statesOf(runtime, layout);
   while (!context.interrupted.aborted) {
     await pause(runtime.timers, frontPollMs, context.interrupted);
-    const now = await Promise.all(layout.seats.map((seat) => statusOf(runtime, seat)));
+    const now = await statesOf(runtime, layout);
     for (const [index, server] of now.entries()) {
-      if (server.role !== before[index]?.role) tell(context, server);
+      if (server.role !== before[index]?.role) answer(context, server, lineOf(context, server));
     }
     before = now;
     if (now.every(({ role }) => role === "stopped")) return;
   }
-  await Promise.all([...children.keys()].map((seat) => stopSeat(runtime, seat)));
+  await Promise.all(started.map((seat) => stopSeat(runtime, seat)));
 }
 
 async function report(context: CommandContext, runtime: Runtime, layout: EnsembleLayout): Promise<void> {
-  const states = await Promise.all(layout.seats.map((seat) => statusOf(runtime, seat)));
-  if (context.globals.output !== "text") {
-    context.stdout.write(`${JSON.stringify(states)}\n`);
-    return;
-  }
-  for (const server of states) tell(context, server);
-  say(context, "connectTo", { servers: connectString(layout.seats) });
+  const states = await statesOf(runtime, layout);
+  const lines = states.map((server) => lineOf(context, server));
+  const connect = commandSay(context)("connectTo", { servers: connectString(layout.seats) });
+  answer(context, states, `${lines.join("")}${connect}\n`);
 }
 
-function tell(context: CommandContext, server: ServerStatus): void {
-  const { id, role, pid, client } = server;
-  if (context.globals.output !== "text") {
-    context.stdout.write(`${JSON.stringify(server)}\n`);
-    return;
-  }
+function lineOf(context: CommandContext, { id, role, pid, client }: ServerStatus): string {
   const words = commandSay(context);
   const place = pid === null ? words("clientPort", { port: client }) : words("clientPortOf", { port: client, pid });
-  say(context, role === "stopped" ? "serverIsStopped" : role, { id, place });
+  return `${words(role === "stopped" ? "serverIsStopped" : role, { id, place })}\n`;
 }
 
 function say(context: CommandContext, ...words: Parameters<CommandSay>): void {
-  if (context.globals.output === "text") context.stdout.write(`${commandSay(context)(...words)}\n`);
+  tellPerson(context, `${commandSay(context)(...words)}\n`);
+}
+
+function statesOf(runtime: Runtime, { seats }: EnsembleLayout): Promise<ServerStatus[]> {
+  return Promise.all(seats.map((seat) => statusOf(runtime, seat)));
 }
 
 async function stoppedSeats(runtime: Runtime, seats: readonly Seat[]): Promise<Seat[]> {
@@ -222,12 +217,8 @@ function noEnsemble(dir: string, id?: number): StormLabError {
   });
 }
 
-async function startFailed(runtime: Runtime, layout: EnsembleLayout, { id }: ServerStatus): Promise<StormLabError> {
-  const seat = layout.seats.find((one) => one.id === id);
-  const output =
-    seat === undefined
-      ? ""
-      : await runtime.fs.readFile(seat.outputFile).then((bytes) => Buffer.from(bytes).toString("utf8"));
+async function startFailed({ fs }: Runtime, { id, outputFile }: Seat): Promise<StormLabError> {
+  const output = (await textOf(fs, outputFile)) ?? "";
   const last = output.trim().split("\n").slice(-3).join(" · ");
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-START",
@@ -236,7 +227,7 @@ async function startFailed(runtime: Runtime, layout: EnsembleLayout, { id }: Ser
       en: "its configuration, its ports or its data do not allow it to run",
       zh: "它的配置、端口或数据有问题",
     },
-    hint: { en: `read ${seat?.outputFile ?? "its output"}`, zh: `查看 ${seat?.outputFile ?? "它的输出"}` },
+    hint: { en: `read ${outputFile}`, zh: `查看 ${outputFile}` },
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,6 +1,5 @@
 /** The wizard that plans a cluster: `storm-lab init` on a terminal. Flags can give the same answers. */
 export { type Answers, answersWith, fileOf } from "./answers.ts";
-export type { MachineLimits } from "./checks.ts";
 export { type Draft, draftOf, keepsTheRest, newDraft } from "./draft.ts";
 export { answersGiven } from "./flags.ts";
 export { freeName } from "./questions.ts";

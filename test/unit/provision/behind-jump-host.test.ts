@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { appendFile, mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { type ClusterSpec, type HostPool, openHosts, openSshHost, parseClusterFile } from "../../../provision/index.ts";
+import { type ClusterSpec, HostPool, openSshHost, parseClusterFile } from "../../../provision/index.ts";
 import { isStormLabError, type Listener, must, realRuntime, type Socket } from "../../../src/base/index.ts";
 import { Conversation, codeOf, text } from "../../contract/runtime/conversation.ts";
 import { deadline, type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
@@ -35,7 +35,7 @@ describe("a daemon behind a jump host", () => {
     const file = `name: far\ntarget: ssh\nhome: ${home.join("there")}\nzookeeper: { servers: 1 }
 supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host: 127.0.0.2, ${entry} }\n`;
     const spec = await parseClusterFile(file, "cluster.yaml");
-    const pool = openHosts({
+    const pool = new HostPool({
       ...{ runtime, environment: {}, localUser: { name: "me", home: home.path }, offAfterMs },
       askSecret: async () => null,
       acceptHostKey: async () => false,

@@ -43,7 +43,7 @@ export async function giveMaven({ runtime }: Place, files: readonly TarFile[]): 
   if (carried.length === 0) return null;
   let repository = join(homedir(), ".m2/repository");
   // Settings may name another folder. Maven tells it, and then finds no project in ours.
-  await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder()], {}, (line) => {
+  await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder()], (line) => {
     repository = /Using local repository at (.+)$/.exec(line)?.[1] ?? repository;
   });
   for (const { path, bytes } of carried) {

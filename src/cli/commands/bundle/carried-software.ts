@@ -3,8 +3,8 @@
  */
 import { basename } from "node:path";
 import {
+  type ApacheSoftware,
   apacheStormVersion,
-  clusterFileContent,
   clusterFileOf,
   clusterNames,
   getSoftware,
@@ -12,7 +12,7 @@ import {
   layoutOf,
   type Place,
   packSoftware,
-  parseClusterFile,
+  readClusterFile,
   siteOf,
   softwareIn,
   unpackSoftware,
@@ -28,8 +28,7 @@ const inBundle = /^apache\/(\w[^/]*)\.tar$/;
  * the bundle, and the caller deletes the archives.
  */
 export async function packFor(place: Place, clusterFile: string, packs: Map<string, string>): Promise<void> {
-  const { runtime } = place;
-  const spec = await parseClusterFile(await clusterFileContent(runtime, clusterFile), clusterFile);
+  const spec = await readClusterFile(place.runtime, clusterFile);
   for (const software of siteOf(place, await layoutOf(place, spec)).software) {
     // If a program is given as a folder, its owner puts it onto the other machine too.
     if (kindOf(software.source) !== "folder") await pack(place, software, packs);
@@ -44,16 +43,11 @@ export async function packStorm(place: Place, clusterFile: string | null, packs:
   const files =
     clusterFile === null ? (await clusterNames(place)).map((name) => clusterFileOf(place, name)) : [clusterFile];
   const versions = new Set([apacheStormVersion]);
-  for (const file of files)
-    versions.add(workersStormOf(await parseClusterFile(await clusterFileContent(place.runtime, file), file)));
+  for (const file of files) versions.add(workersStormOf(await readClusterFile(place.runtime, file)));
   for (const version of versions) await pack(place, softwareIn(place.home, "apache-storm", version), packs);
 }
 
-async function pack(
-  { runtime }: Place,
-  software: ReturnType<typeof softwareIn>,
-  packs: Map<string, string>,
-): Promise<void> {
+async function pack({ runtime }: Place, software: ApacheSoftware, packs: Map<string, string>): Promise<void> {
   await getSoftware(runtime, software);
   const file = `${software.home}.${runtime.processes.pid}.tar`;
   packs.set(`apache/${basename(software.home)}.tar`, file);

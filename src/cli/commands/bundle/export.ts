@@ -9,7 +9,7 @@ import { createGzip } from "node:zlib";
 import { isSingleFile, packageFolder, shellWord, type TarFile, tarEnd, tarEntry } from "../../../base/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { openPlace } from "../cluster/place.ts";
-import { commandSay } from "../texts.ts";
+import { answer, commandSay } from "../texts.ts";
 import { version } from "../version.ts";
 import { mavenFiles } from "./carried-maven.ts";
 import { type FetchedNode, fetchedNode, nodePackageOf } from "./carried-node.ts";
@@ -57,10 +57,8 @@ export async function runExport(context: CommandContext, { args, options }: Comm
     if (hasJava) context.stderr.write(`${commandSay(context)("bundleGetsJava")}\n`);
     const forMaven = hasJava ? await mavenFiles(place) : [];
     if (hasJava) await packStorm(place, clusterFile, packs);
-    await write(context, file, new Map([...bundledFiles(packageFolder(), node), ...packs, ...forMaven]), {
-      hasJava,
-      system,
-    });
+    const paths = new Map([...bundledFiles(packageFolder(), node), ...packs, ...forMaven]);
+    await write(context, file, paths, { hasJava, system });
   } finally {
     for (const pack of packs.values()) await rm(pack, { force: true });
   }
@@ -89,23 +87,11 @@ async function write(
     await rm(aside, { force: true });
     throw error;
   }
-  const told = {
-    file,
-    version,
-    platform,
-    arch,
-    files: paths.size,
-    bytes: statSync(file).size,
-  };
-  if (context.globals.output !== "text")
-    context.stdout.write(`${JSON.stringify({ v: 1, type: "bundle", ...told, unpackedBytes: bytes })}\n`);
-  else {
-    const megabytes = Math.ceil(told.bytes / 1024 / 1024);
-    const say = commandSay(context);
-    context.stdout.write(`${say("bundleWritten", { ...told, count: paths.size, megabytes })}\n\n`);
-    const next = hasJava ? say("bundleNextJava", { file: shellWord(basename(file)) }) : say("bundleNext");
-    context.stdout.write(`${say("next")}  ${next}\n`);
-  }
+  const told = { file, version, platform, arch, files: paths.size, bytes: statSync(file).size };
+  const say = commandSay(context);
+  const written = say("bundleWritten", { ...told, count: paths.size, megabytes: Math.ceil(told.bytes / 1024 / 1024) });
+  const next = hasJava ? say("bundleNextJava", { file: shellWord(basename(file)) }) : say("bundleNext");
+  answer(context, { v: 1, type: "bundle", ...told, unpackedBytes: bytes }, `${written}\n\n${say("next")}  ${next}\n`);
 }
 
 async function* archive(paths: ReadonlyMap<string, string>): AsyncGenerator<Uint8Array> {

@@ -7,7 +7,7 @@ import { gunzipSync } from "node:zlib";
 import { exitCodes, readTar, StormLabError, type TarFile } from "../../../base/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { openPlace } from "../cluster/place.ts";
-import { commandSay } from "../texts.ts";
+import { answer, commandSay } from "../texts.ts";
 import { giveMaven } from "./carried-maven.ts";
 import { putInPlace, withoutSoftware } from "./carried-software.ts";
 import { damaged, inTheWay } from "./errors.ts";
@@ -19,10 +19,8 @@ export async function runImport(context: CommandContext, { args, options }: Comm
   const file = resolve(String(args.file));
   const folder = resolve(String(options.dir));
   if (existsSync(folder) && !isEmpty(folder)) throw inTheWay(folder);
-  const carried = checkedFiles(
-    file,
-    await readFile(file).catch((error: Error) => Promise.reject(unreadable(file, error))),
-  );
+  const archive = await readFile(file).catch((error: Error) => Promise.reject(unreadable(file, error)));
+  const carried = checkedFiles(file, archive);
   const place = openPlace(context, "bundle");
   const software = await putInPlace(place, carried);
   const maven = await giveMaven(place, carried);
@@ -40,16 +38,14 @@ export async function runImport(context: CommandContext, { args, options }: Comm
     await rm(aside, { recursive: true, force: true });
     throw error;
   }
-  if (context.globals.output !== "text")
-    context.stdout.write(`${JSON.stringify({ v: 1, type: "bundle", folder, files: files.length, software, maven })}\n`);
-  else {
-    const say = commandSay(context);
-    for (const home of software) context.stdout.write(`${say("softwareInPlace", { home })}\n`);
-    if (maven !== null) context.stdout.write(`${say("mavenInPlace", { folder: maven })}\n`);
-    context.stdout.write(
-      `${say("unpacked", { count: files.length, folder })}\n\n${say("next")}  ${folder}/storm-lab up\n`,
-    );
-  }
+  const say = commandSay(context);
+  const lines = [
+    ...software.map((home) => say("softwareInPlace", { home })),
+    ...(maven === null ? [] : [say("mavenInPlace", { folder: maven })]),
+    say("unpacked", { count: files.length, folder }),
+  ];
+  const text = `${lines.join("\n")}\n\n${say("next")}  ${folder}/storm-lab up\n`;
+  answer(context, { v: 1, type: "bundle", folder, files: files.length, software, maven }, text);
 }
 
 /** Throws SL-BUNDLE-DAMAGED. */

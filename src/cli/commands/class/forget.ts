@@ -1,8 +1,9 @@
 /** `storm-lab class forget` deletes the class that this machine has served, and all earlier ones. */
 import { basename, dirname, join } from "node:path";
 import { ClassBook } from "../../../../labs/class/index.ts";
+import { namesIn } from "../../../base/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { confirm, needsYes, notAgreed } from "../cluster/confirm.ts";
+import { canAsk, confirm, needsYes, notAgreed } from "../cluster/confirm.ts";
 import { answer } from "../texts.ts";
 import { openClassRuntime, servedFolder } from "./place.ts";
 import { isServed } from "./serve.ts";
@@ -15,13 +16,11 @@ export async function runForget(context: CommandContext, { options }: CommandInp
   const book = await ClassBook.open(runtime, servedFolder());
   if (book?.isServed === true) throw isServed(book);
   const [parent, prefix] = [dirname(servedFolder()), basename(servedFolder())];
-  const names = (await runtime.fs.stat(parent)) === null ? [] : await runtime.fs.list(parent);
-  const folders = names
+  const folders = (await namesIn(runtime.fs, parent))
     .filter((name) => name === prefix || name.startsWith(`${prefix}-until-`))
     .map((name) => join(parent, name));
   if (folders.length > 0 && options.yes !== true) {
-    if (!stdout.interactive || globals.output !== "text")
-      throw needsYes(folders.map((folder) => ({ en: `delete ${folder}`, zh: `删除 ${folder}` })));
+    if (!canAsk(context)) throw needsYes(folders.map((folder) => ({ en: `delete ${folder}`, zh: `删除 ${folder}` })));
     stdout.write(`${folders.join("\n")}\n`);
     if (!(await confirm(context, say("askForget"))))
       throw notAgreed({

@@ -1,5 +1,5 @@
 /** `storm-lab scale`, `storm-lab reload` and `storm-lab upgrade` change a running cluster. */
-import type { ClusterFile, Place } from "../../../../provision/index.ts";
+import type { ClusterFile, ClusterSpec, Place } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { badOption } from "../option-values.ts";
 import { clusterOption, dryRunOption, meantCluster, openPlace, retainOption, yesOption } from "./place.ts";
@@ -69,8 +69,6 @@ export const upgradeCommand: CommandSpec = {
   },
 };
 
-type Spec = import("../../../../provision/index.ts").ClusterSpec;
-
 async function change(
   context: CommandContext,
   input: CommandInput,
@@ -85,7 +83,9 @@ async function change(
   return withClusterLock(place, name, async () => converge(context, place, name, await fileOf(place, name), input));
 }
 
-const places: Readonly<Record<string, { readonly path: readonly string[]; readonly now: (spec: Spec) => number }>> = {
+const places: Readonly<
+  Record<string, { readonly path: readonly string[]; readonly now: (spec: ClusterSpec) => number }>
+> = {
   supervisor: { path: ["supervisors", "count"], now: (spec) => spec.supervisors.count },
   supervisors: { path: ["supervisors", "count"], now: (spec) => spec.supervisors.count },
   slots: { path: ["supervisors", "slots"], now: (spec) => spec.supervisors.slots },

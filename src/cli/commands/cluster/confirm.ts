@@ -5,6 +5,11 @@ import { exitCodes, StormLabError } from "../../../base/index.ts";
 import type { Text } from "../../../language/index.ts";
 import type { CommandContext } from "../../command.ts";
 
+/** True: a person reads the output on a terminal. */
+export function canAsk({ globals, stdout }: CommandContext): boolean {
+  return stdout.interactive && globals.output === "text";
+}
+
 /** Returns true only if the answer begins with y. An interrupted command gives false. */
 export async function confirm(context: CommandContext, question: string): Promise<boolean> {
   return /^\s*y(es)?\s*$/i.test((await answerTo(context, `${question} [y/N] `)) ?? "");

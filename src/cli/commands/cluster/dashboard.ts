@@ -4,7 +4,7 @@ import { exitCodes, pause, StormLabError } from "../../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { fillsTerminal, restoresAtEnd, themeOr } from "../../full-screen.ts";
 import { aliasFor, ownFile } from "../../shell.ts";
-import { noUi } from "./open.ts";
+import { uiOf } from "./open.ts";
 import { clusterOption, meantLayout, openPlace } from "./place.ts";
 
 export const dashboardCommand: CommandSpec = {
@@ -38,12 +38,11 @@ const lookEveryMs = 2000;
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
   if (context.globals.output !== "text") throw notAsData(context.globals.output);
-  const { clusterNames, layoutWithin, uiUrls } = await import("../../../../provision/index.ts");
+  const { clusterNames, layoutWithin } = await import("../../../../provision/index.ts");
   const place = openPlace(context, "dashboard", { onlyLooks: true });
   const layout = await meantLayout(place, input);
   if (!fillsTerminal(context)) return plain(context, place, layout);
-  const [url] = uiUrls(layout);
-  if (url === undefined) throw noUi(layout.spec.name);
+  const url = await uiOf(layout);
   // Questions of a login must come first, since the dashboard would overwrite them.
   await place.hosts.enter(layout.spec);
   const [{ runDashboard }, { commandTable }, { classReader }] = await Promise.all([

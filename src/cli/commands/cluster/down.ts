@@ -2,7 +2,7 @@
 import type { Place, Plan } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { answer, commandSay } from "../texts.ts";
-import { confirm, needsYes, notAgreed } from "./confirm.ts";
+import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
 import { clusterOption, dryRunOption, meantCluster, openPlace, yesOption } from "./place.ts";
 
 export const downCommand: CommandSpec = {
@@ -41,26 +41,20 @@ export const downCommand: CommandSpec = {
 };
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  const provision = await import("../../../../provision/index.ts");
+  const { clusterNames } = await import("../../../../provision/index.ts");
   const place = openPlace(context, "down");
-  const names = input.options.all === true ? await provision.clusterNames(place) : [await meantCluster(place, input)];
-  for (const name of names) await takeDown(context, input, place, name, provision);
+  const names = input.options.all === true ? await clusterNames(place) : [await meantCluster(place, input)];
+  for (const name of names) await takeDown(context, input.options, place, name);
 }
 
 /** Removes everything without asking. */
 export async function removeCluster(context: CommandContext, place: Place, name: string): Promise<void> {
-  const provision = await import("../../../../provision/index.ts");
-  if (!(await provision.clusterNames(place)).includes(name)) return;
-  await takeDown(context, { args: {}, options: { yes: true }, rest: [] }, place, name, provision);
+  const { clusterNames } = await import("../../../../provision/index.ts");
+  if ((await clusterNames(place)).includes(name)) await takeDown(context, { yes: true }, place, name);
 }
 
-async function takeDown(
-  context: CommandContext,
-  { options }: CommandInput,
-  place: Place,
-  name: string,
-  provision: typeof import("../../../../provision/index.ts"),
-): Promise<void> {
+async function takeDown(context: CommandContext, options: CommandInput["options"], place: Place, name: string) {
+  const provision = await import("../../../../provision/index.ts");
   const { StepLines, showPlan } = await import("./steps.ts");
   await provision.requireCluster(place, name);
   const keepData = options.keepData === true;
@@ -81,7 +75,7 @@ async function takeDown(
 }
 
 async function confirmRemoval(context: CommandContext, plan: Plan, name: string): Promise<void> {
-  if (!context.stdout.interactive || context.globals.output !== "text")
+  if (!canAsk(context))
     throw needsYes([{ en: `remove the cluster ${name} with its data`, zh: `删除集群 ${name} 和它的数据` }]);
   (await import("./steps.ts")).showPlan(context, plan);
   if (await confirm(context, commandSay(context)("remove"))) return;

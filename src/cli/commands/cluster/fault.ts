@@ -1,9 +1,8 @@
 /** `storm-lab fault …` breaks something on purpose, and says how to repair it. */
 import type { ClusterLayout, NetworkFault, Place, ProcessRow, Site } from "../../../../provision/index.ts";
-import type { Text } from "../../../language/index.ts";
-import type { ArgumentSpec, CommandInput, CommandSpec, ExampleSpec } from "../../command.ts";
+import type { ArgumentSpec, CommandInput, CommandSpec } from "../../command.ts";
 import { wholeNumber } from "../option-values.ts";
-import { type CommandSay, commandSay, resultSay } from "../texts.ts";
+import { answer, type CommandSay, commandSay, resultSay } from "../texts.ts";
 import { clusterOption, meantLayout, openPlace } from "./place.ts";
 
 interface Doing {
@@ -18,6 +17,7 @@ interface Done {
   readonly text: string;
   readonly undo: string | null;
 }
+type Act = (doing: Doing, input: CommandInput) => Promise<Done>;
 
 const target: ArgumentSpec = {
   name: "<target>",
@@ -36,30 +36,6 @@ const others: ArgumentSpec = {
   },
 };
 
-const faultExamples = {
-  kill: [
-    [
-      "fault kill worker",
-      {
-        en: "kill all workers; their supervisors restart them",
-        zh: "杀掉所有 worker；supervisor 会重新启动它们",
-      },
-    ],
-    ["fault kill nimbus", { en: "kill nimbus, and print how to undo it", zh: "杀掉 nimbus，并显示如何恢复" }],
-  ],
-  pause: [["fault pause supervisor1", { en: "it stops sending heartbeats", zh: "它不再发心跳" }]],
-  partition: [
-    ["fault partition node2", { en: "from all others", zh: "断开与其他所有节点的连接" }],
-    ["fault partition node2 node3", { en: "from node3 only", zh: "只断开与 node3 的连接" }],
-  ],
-  delay: [["fault delay node2 200", { en: "200 milliseconds each way", zh: "单程 200 毫秒" }]],
-  list: [["fault list", { en: "list the faults with their numbers", zh: "列出故障及其编号" }]],
-  heal: [
-    ["fault heal", { en: "heal all faults", zh: "全部恢复" }],
-    ["fault heal 1", { en: "heal number 1 of fault list", zh: "恢复 fault list 里的 1 号故障" }],
-  ],
-} satisfies Readonly<Record<string, readonly ExampleSpec[]>>;
-
 export const faultCommand: CommandSpec = {
   name: "fault",
   summary: {
@@ -67,43 +43,62 @@ export const faultCommand: CommandSpec = {
     zh: "故意制造故障：kill、pause、partition、delay；heal 恢复一切",
   },
   subcommands: [
-    faultSubcommand(
-      "kill",
-      { en: "end processes at once, as kill -9 does", zh: "立即结束进程，和 kill -9 一样" },
-      [target],
-      kill,
-    ),
-    faultSubcommand(
-      "pause",
-      { en: "freeze processes: they hold their connections and answer nobody", zh: "冻结进程：连接还在，但不再应答" },
-      [target],
-      pause,
-    ),
-    faultSubcommand(
-      "partition",
-      { en: "cut the network between nodes", zh: "切断节点之间的网络" },
-      [one, others],
-      (doing, input) => network(doing, { kind: "partition", delayMs: 0, ...nodesOf(input) }),
-    ),
-    faultSubcommand(
-      "delay",
-      { en: "slow the network between nodes", zh: "让节点之间的网络变慢" },
-      [one, { name: "<milliseconds>", summary: { en: "the delay in each direction", zh: "单程的毫秒数" } }, others],
-      (doing, input) => network(doing, { kind: "delay", delayMs: milliseconds(input), ...nodesOf(input) }),
-    ),
-    faultSubcommand(
-      "list",
-      { en: "show what is cut, slow, paused or killed", zh: "列出现有的故障：断网、延迟、暂停或杀掉的进程" },
-      [],
-      list,
-    ),
-    faultSubcommand(
-      "heal",
-      {
+    subcommand(kill, {
+      name: "kill",
+      summary: { en: "end processes at once, as kill -9 does", zh: "立即结束进程，和 kill -9 一样" },
+      examples: [
+        [
+          "fault kill worker",
+          { en: "kill all workers; their supervisors restart them", zh: "杀掉所有 worker；supervisor 会重新启动它们" },
+        ],
+        ["fault kill nimbus", { en: "kill nimbus, and print how to undo it", zh: "杀掉 nimbus，并显示如何恢复" }],
+      ],
+      args: [target],
+    }),
+    subcommand(pause, {
+      name: "pause",
+      summary: {
+        en: "freeze processes: they hold their connections and answer nobody",
+        zh: "冻结进程：连接还在，但不再应答",
+      },
+      examples: [["fault pause supervisor1", { en: "it stops sending heartbeats", zh: "它不再发心跳" }]],
+      args: [target],
+    }),
+    subcommand(network("partition"), {
+      name: "partition",
+      summary: { en: "cut the network between nodes", zh: "切断节点之间的网络" },
+      examples: [
+        ["fault partition node2", { en: "from all others", zh: "断开与其他所有节点的连接" }],
+        ["fault partition node2 node3", { en: "from node3 only", zh: "只断开与 node3 的连接" }],
+      ],
+      args: [one, others],
+    }),
+    subcommand(network("delay"), {
+      name: "delay",
+      summary: { en: "slow the network between nodes", zh: "让节点之间的网络变慢" },
+      examples: [["fault delay node2 200", { en: "200 milliseconds each way", zh: "单程 200 毫秒" }]],
+      args: [
+        one,
+        { name: "<milliseconds>", summary: { en: "the delay in each direction", zh: "单程的毫秒数" } },
+        others,
+      ],
+    }),
+    subcommand(list, {
+      name: "list",
+      summary: { en: "show what is cut, slow, paused or killed", zh: "列出现有的故障：断网、延迟、暂停或杀掉的进程" },
+      examples: [["fault list", { en: "list the faults with their numbers", zh: "列出故障及其编号" }]],
+    }),
+    subcommand(heal, {
+      name: "heal",
+      summary: {
         en: "restore the network, resume paused processes and start killed ones",
         zh: "恢复网络，恢复暂停的进程，重启被杀掉的进程",
       },
-      [
+      examples: [
+        ["fault heal", { en: "heal all faults", zh: "全部恢复" }],
+        ["fault heal 1", { en: "heal number 1 of fault list", zh: "恢复 fault list 里的 1 号故障" }],
+      ],
+      args: [
         {
           name: "[id]",
           summary: {
@@ -112,22 +107,13 @@ export const faultCommand: CommandSpec = {
           },
         },
       ],
-      heal,
-    ),
+    }),
   ],
 };
 
-function faultSubcommand(
-  name: keyof typeof faultExamples,
-  summary: Text,
-  args: readonly ArgumentSpec[],
-  act: (doing: Doing, input: CommandInput) => Promise<Done>,
-): CommandSpec {
+function subcommand(act: Act, spec: CommandSpec): CommandSpec {
   return {
-    name,
-    summary,
-    examples: faultExamples[name],
-    args,
+    ...spec,
     options: [clusterOption],
     run: async (context, input) => {
       const provision = await import("../../../../provision/index.ts");
@@ -136,8 +122,8 @@ function faultSubcommand(
       const doing = { say: resultSay(context), provision, place, layout, site: provision.siteOf(place, layout) };
       const { text, undo: way } = await act(doing, input);
       const undo = way === null ? null : context.hint(way);
-      if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify({ text, undo })}\n`);
-      else context.stdout.write(undo === null ? `${text}\n` : `${text}\n${commandSay(context)("undo")}  ${undo}\n`);
+      const undoLine = undo === null ? "" : `${commandSay(context)("undo")}  ${undo}\n`;
+      answer(context, { text, undo }, `${text}\n${undoLine}`);
     },
   };
 }
@@ -160,13 +146,15 @@ async function pause({ say, provision, site }: Doing, { args }: CommandInput): P
   return { text: say("paused", { ids: ids.join(", ") }), undo: `storm-lab resume ${word}` };
 }
 
-async function network(
-  { say, provision, place, layout }: Doing,
-  wanted: Pick<NetworkFault, "kind" | "a" | "b" | "delayMs">,
-): Promise<Done> {
-  const { fault, isForAll } = await provision.addNetworkFault(place, layout, wanted);
-  const text = say(isForAll ? "firewalls" : "ownDoors", { fault: inWords(fault, say) });
-  return { text, undo: `storm-lab fault heal ${fault.id}` };
+function network(kind: NetworkFault["kind"]): Act {
+  return async ({ say, provision, place, layout }, { args }) => {
+    const delayMs =
+      kind === "delay" ? wholeNumber("milliseconds", String(args.milliseconds).replace(/ms$/, ""), 1, 999_999) : 0;
+    const wanted = { kind, delayMs, a: [String(args.node)], b: (args.others ?? []) as readonly string[] };
+    const { fault, isForAll } = await provision.addNetworkFault(place, layout, wanted);
+    const text = say(isForAll ? "firewalls" : "ownDoors", { fault: inWords(fault, say) });
+    return { text, undo: `storm-lab fault heal ${fault.id}` };
+  };
 }
 
 async function list({ say, provision, place, layout, site }: Doing): Promise<Done> {
@@ -201,12 +189,4 @@ function isFaulty({ state, hasDied }: ProcessRow): boolean {
 function inWords({ kind, a, b, delayMs }: NetworkFault, say: CommandSay): string {
   const ends = { a: a.join(", "), b: b.join(", ") };
   return kind === "partition" ? say("cut", ends) : say("slowed", { ...ends, ms: delayMs });
-}
-
-function nodesOf({ args }: CommandInput): { a: readonly string[]; b: readonly string[] } {
-  return { a: [String(args.node)], b: (args.others ?? []) as readonly string[] };
-}
-
-function milliseconds({ args }: CommandInput): number {
-  return wholeNumber("milliseconds", String(args.milliseconds).replace(/ms$/, ""), 1, 999_999);
 }

@@ -1,6 +1,7 @@
 /** Does the work of `storm-lab init`. */
 import { dirname, resolve } from "node:path";
 import {
+  type ClusterSpec,
   clusterFileOf,
   clusterJsonSchema,
   clusterNames,
@@ -22,7 +23,7 @@ import {
   wizardSay,
 } from "../../../tui/wizard/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { warn } from "../texts.ts";
+import { answer, tellPerson, warn } from "../texts.ts";
 import { fileAt } from "./cluster-file.ts";
 import { nameMissing, nameTaken, openDraft, requireWritable } from "./init-file.ts";
 import { openPlace } from "./place.ts";
@@ -38,11 +39,7 @@ export async function runInit(context: CommandContext, input: CommandInput): Pro
   const place = openPlace(context, "init");
   const given = await answersGiven(place.runtime, input.options);
   if (given.engine === "apache-storm" && given.target !== "ssh") await lookForJava(context, place);
-  const file = String(input.options.file);
-  const names = await clusterNames(place);
-  return input.options.edit === true
-    ? edit(context, input, place, { file, names, given })
-    : create(context, input, place, { file, names, given });
+  return (input.options.edit === true ? edit : create)(context, input, place, given);
 }
 
 /** Tells a missing Java at once, not after all questions. The file may be for another machine, so only `up` insists on Java. */
@@ -54,20 +51,9 @@ async function lookForJava(context: CommandContext, place: Place): Promise<void>
   });
 }
 
-interface Asked {
-  readonly file: string;
-  /** The names of the existing clusters. */
-  readonly names: readonly string[];
-  /** The answers that were given by flags. */
-  readonly given: Partial<Answers>;
-}
-
-async function create(
-  context: CommandContext,
-  input: CommandInput,
-  place: Place,
-  { file, names, given }: Asked,
-): Promise<number> {
+/** `given`: the answers of the flags. */
+async function create(context: CommandContext, input: CommandInput, place: Place, given: Partial<Answers>) {
+  const [file, names] = [String(input.options.file), await clusterNames(place)];
   const asked = answersWith(newDraft.start, given);
   await parseClusterFile(newDraft.fileOf(asked), null);
   const writes = asked.ending !== "print";
@@ -83,12 +69,8 @@ async function create(
   return answers === null ? exitCodes.interrupted : finish(context, place, target, answers);
 }
 
-async function edit(
-  context: CommandContext,
-  input: CommandInput,
-  place: Place,
-  { file, names, given }: Asked,
-): Promise<number> {
+async function edit(context: CommandContext, input: CommandInput, place: Place, given: Partial<Answers>) {
+  const [file, names] = [String(input.options.file), await clusterNames(place)];
   const draft = await openDraft(place, file);
   const { name } = draft.start;
   const isThere = names.includes(name);
@@ -120,11 +102,10 @@ export async function finish(
   { draft, file, isThere, yes }: Target,
   answers: Answers,
 ): Promise<number> {
-  const { stdout } = context;
   const text = draft.fileOf(answers);
   const spec = await parseClusterFile(text, "cluster.yaml");
   if (answers.ending === "print") {
-    stdout.write(text);
+    context.stdout.write(text);
     return exitCodes.done;
   }
   if (file !== null) await place.runtime.fs.writeFile(file, Buffer.from(text));
@@ -134,35 +115,27 @@ export async function finish(
     await withClusterLock(place, name, () =>
       converge(context, place, name, kept, { args: {}, options: { yes }, rest: [] }),
     );
-    if (context.globals.output === "text") stdout.write(await nextCommands(context, place, name));
+    tellPerson(context, await nextCommands(context, place, name));
     return exitCodes.done;
   }
   if (!isThere) await withClusterLock(place, name, () => layOut(place, spec, copyOf(kept)));
-  const saved = { file: file ?? clusterFileOf(place, name), name, isThere, startsAlone: spec.target === "processes" };
-  tellSaved(context, saved, dirname(clusterFileOf(place, name)));
+  tellSaved(context, place, spec, file ?? clusterFileOf(place, name), isThere);
   return exitCodes.done;
 }
 
-interface Saved {
-  readonly file: string;
-  readonly name: string;
-  readonly isThere: boolean;
-  /** True: its start-all.sh needs no earlier `up`. Hosts need one, since it brings them the program and their own scripts. */
-  readonly startsAlone: boolean;
-}
-
-function tellSaved({ globals, stdout }: CommandContext, saved: Saved, folder: string): void {
-  const { file, name, isThere, startsAlone } = saved;
+function tellSaved(
+  context: CommandContext,
+  place: Place,
+  { name, target }: ClusterSpec,
+  file: string,
+  isThere: boolean,
+): void {
+  const folder = dirname(clusterFileOf(place, name));
   const [startAll, stopAll] = [`${folder}/start-all.sh`, `${folder}/stop-all.sh`];
-  if (globals.output !== "text") {
-    stdout.write(`${JSON.stringify({ file, name, folder, startAll, stopAll })}\n`);
-    return;
-  }
-  const say = wizardSay(globals.language, globals.ascii);
-  const written = isThere ? [file] : [file, startAll, stopAll];
-  for (const path of written) stdout.write(`${say("wrote", { file: path })}\n`);
-  const [up, other] = isThere
-    ? [`storm-lab up --file ${shellWord(file)}`, ""]
-    : [`storm-lab up --cluster ${name}`, startsAlone ? `   ${say("or")}   ${startAll}` : ""];
-  stdout.write(`\n${say("next")}  ${up}${other}\n`);
+  const say = wizardSay(context.globals.language, context.globals.ascii);
+  const written = (isThere ? [file] : [file, startAll, stopAll]).map((path) => `${say("wrote", { file: path })}\n`);
+  // Hosts need `up` first, since it brings them the program and their own scripts.
+  const other = target === "processes" ? `   ${say("or")}   ${startAll}` : "";
+  const next = isThere ? `storm-lab up --file ${shellWord(file)}` : `storm-lab up --cluster ${name}${other}`;
+  answer(context, { file, name, folder, startAll, stopAll }, `${written.join("")}\n${say("next")}  ${next}\n`);
 }

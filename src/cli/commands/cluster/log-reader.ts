@@ -13,7 +13,6 @@ export interface LogEntry {
 
 export type Admits = (entry: LogEntry) => boolean;
 
-const blockBytes = 256 * 1024;
 /** At most this many bytes of a log are searched, from its end. */
 const searchedBytesMax = 64 * 1024 * 1024;
 const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:.*?\[)?(TRACE|DEBUG|INFO|WARN|ERROR)\b/;
@@ -111,12 +110,6 @@ async function openFile(path: string): Promise<FileHandle | null> {
 }
 
 async function bytesOf(file: FileHandle, from: number, to: number): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  for (let position = from; position < to; ) {
-    const { bytesRead, buffer } = await file.read(Buffer.alloc(Math.min(blockBytes, to - position)), 0, null, position);
-    if (bytesRead === 0) break;
-    parts.push(buffer.subarray(0, bytesRead));
-    position += bytesRead;
-  }
-  return Buffer.concat(parts);
+  const { bytesRead, buffer } = await file.read(Buffer.alloc(Math.max(0, to - from)), { position: from });
+  return buffer.subarray(0, bytesRead);
 }

@@ -1,9 +1,9 @@
 /** Does the work of `storm-lab logs`. */
-import { type ClusterLayout, type LogSource, logSources, siteOf } from "../../../../provision/index.ts";
-import { exitCodes, messageOf, pause, type Runtime, visiblePrint } from "../../../base/index.ts";
+import { logSources, siteOf } from "../../../../provision/index.ts";
+import { exitCodes, messageOf, pause, visiblePrint } from "../../../base/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { badOption, wholeNumber } from "../option-values.ts";
-import { type Admits, LogReader } from "./log-reader.ts";
+import { type Admits, type LogEntry, LogReader } from "./log-reader.ts";
 import { logsOnHosts, type NamedEntry } from "./logs-on-hosts.ts";
 import { meantLayout, openPlace } from "./place.ts";
 
@@ -24,49 +24,33 @@ export async function runLogs(context: CommandContext, input: CommandInput): Pro
     for (const told of inOrder(entries).slice(first)) tell(context, told, named);
   });
   if (code !== null) return code;
-  const sources = () =>
-    logSources(place, layout, input.args.target === undefined ? undefined : String(input.args.target));
-  const readers = new Map<string, { readonly source: LogSource; readonly reader: LogReader }>();
-  const last: NamedEntry[] = [];
-  for (const source of await sources()) {
-    const reader = new LogReader(source.path);
-    readers.set(source.path, { source, reader });
-    for (const entry of await reader.last(count, admits)) last.push({ name: source.name, entry });
-  }
-  const named = readers.size > 1;
-  for (const told of inOrder(last).slice(Math.max(0, last.length - count))) tell(context, told, named);
-  if (follows) await follow(context, layout, place.runtime, { sources, readers, admits });
-  return exitCodes.done;
-}
-
-interface Followed {
-  readonly sources: () => Promise<LogSource[]>;
-  readonly readers: Map<string, { readonly source: LogSource; readonly reader: LogReader }>;
-  readonly admits: Admits;
-}
-
-/** Follows the logs until Ctrl-C, or until the cluster's folder is deleted. */
-async function follow(
-  context: CommandContext,
-  { folder }: ClusterLayout,
-  runtime: Runtime,
-  followed: Followed,
-): Promise<void> {
-  const { readers, admits, sources } = followed;
+  const target = input.args.target === undefined ? undefined : String(input.args.target);
+  const readers = new Map<string, { readonly name: string; readonly reader: LogReader }>();
+  const addNewLogs = async (): Promise<void> => {
+    for (const { name, path } of await logSources(place, layout, target))
+      if (!readers.has(path)) readers.set(path, { name, reader: new LogReader(path) });
+  };
+  /** Prints the last `max` of the entries that `read` finds in all logs. */
+  const tellAll = async (read: (reader: LogReader) => Promise<LogEntry[]>, max = Number.POSITIVE_INFINITY) => {
+    const all: NamedEntry[] = [];
+    for (const { name, reader } of readers.values()) for (const entry of await read(reader)) all.push({ name, entry });
+    for (const told of inOrder(all).slice(Math.max(0, all.length - max))) tell(context, told, readers.size > 1);
+  };
+  await addNewLogs();
+  await tellAll((reader) => reader.last(count, admits), count);
+  // Logs are followed until Ctrl-C, or until the cluster's folder is deleted.
+  const { runtime } = place;
   let lookedMs = runtime.clock.monotonicMs();
-  while (!context.interrupted.aborted) {
-    const fresh: NamedEntry[] = [];
-    for (const { source, reader } of readers.values())
-      for (const entry of await reader.more()) if (admits(entry)) fresh.push({ name: source.name, entry });
-    for (const told of inOrder(fresh)) tell(context, told, readers.size > 1);
+  while (follows && !context.interrupted.aborted) {
+    await tellAll(async (reader) => (await reader.more()).filter(admits));
     if (runtime.clock.monotonicMs() - lookedMs >= newSourcesMs) {
       lookedMs = runtime.clock.monotonicMs();
-      if ((await runtime.fs.stat(folder)) === null) return;
-      for (const source of await sources())
-        if (!readers.has(source.path)) readers.set(source.path, { source, reader: new LogReader(source.path) });
+      if ((await runtime.fs.stat(layout.folder)) === null) break;
+      await addNewLogs();
     }
     await pause(runtime.timers, lookMs, context.interrupted);
   }
+  return exitCodes.done;
 }
 
 function tell({ globals, stdout }: CommandContext, { name, entry }: NamedEntry, named: boolean): void {

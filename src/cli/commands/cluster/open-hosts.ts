@@ -3,11 +3,11 @@
  * unknown host key is accepted.
  */
 import { userInfo } from "node:os";
-import { type HostPool, openHosts, type SshHostOptions } from "../../../../provision/index.ts";
+import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
 import type { Runtime } from "../../../base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { commandSay } from "../texts.ts";
-import { askSecretly, confirm } from "./confirm.ts";
+import { askSecretly, canAsk, confirm } from "./confirm.ts";
 
 /** After this time the kernel reports that no machine in its own network has the address. */
 const offAfterMs = 3000;
@@ -19,7 +19,7 @@ const offAfterMs = 3000;
 export function openHostsFor(context: CommandContext, runtime: Runtime, onlyLooks: boolean): HostPool {
   const say = commandSay(context);
   const { STORM_LAB_SSH_PASSWORD: password } = process.env;
-  const mayAsk = context.stdout.interactive && context.globals.output === "text";
+  const mayAsk = canAsk(context);
   // Hosts are connected at the same time, but a terminal can ask only one question at a time.
   let asked: Promise<unknown> = Promise.resolve();
   const inTurn = <T>(question: () => Promise<T>): Promise<T> => {
@@ -29,7 +29,7 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, onlyLook
   };
   // A host that let us in and then failed is tried again by the next step.
   const answers = new Map<string, string | null>();
-  return openHosts({
+  return new HostPool({
     runtime,
     environment: process.env,
     localUser: localUser(),
@@ -51,5 +51,5 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, onlyLook
 export function localUser(): SshHostOptions["localUser"] {
   const { username: name, homedir } = userInfo();
   const { SSH_AUTH_SOCK: agentSocket = "", HOME: home = homedir } = process.env;
-  return { name, home, ...(agentSocket === "" ? {} : { agentSocket }) };
+  return { name, home, agentSocket: agentSocket === "" ? undefined : agentSocket };
 }

@@ -1,4 +1,6 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
+
+import type { ClusterLayout } from "../../../../provision/index.ts";
 import { exitCodes, messageOf, type Runtime, StormLabError } from "../../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { answer, commandSay } from "../texts.ts";
@@ -16,12 +18,8 @@ export const openCommand: CommandSpec = {
 };
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  const { uiUrls } = await import("../../../../provision/index.ts");
   const place = openPlace(context, "open");
-  const layout = await meantLayout(place, input);
-  const [url] = uiUrls(layout);
-  if (url === undefined) throw noUi(layout.spec.name);
-  const address = `${url}/`;
+  const address = `${await uiOf(await meantLayout(place, input))}/`;
   answer(context, { v: 1, type: "open", url: address }, `${address}\n`);
   if (input.options.print === true) return;
   const failure = await openBrowser(place.runtime, address);
@@ -41,7 +39,14 @@ async function openBrowser(runtime: Runtime, url: string): Promise<string | null
   }
 }
 
-export function noUi(name: string): StormLabError {
+/** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET. */
+export async function uiOf(layout: ClusterLayout): Promise<string> {
+  const [url] = (await import("../../../../provision/index.ts")).uiUrls(layout);
+  if (url === undefined) throw noUi(layout.spec.name);
+  return url;
+}
+
+function noUi(name: string): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-TARGET",
     what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },

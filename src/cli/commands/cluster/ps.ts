@@ -1,8 +1,6 @@
 /** `storm-lab ps` and `storm-lab clusters` list what runs on this machine. */
-
-import { table } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { commandSay } from "../texts.ts";
+import { answer, commandSay, tableText } from "../texts.ts";
 import { clusterOption, meantLayout, openPlace } from "./place.ts";
 
 export const psCommand: CommandSpec = {
@@ -27,30 +25,22 @@ export const clustersCommand: CommandSpec = {
 };
 
 async function runPs(context: CommandContext, input: CommandInput): Promise<void> {
-  const { siteOf } = await import("../../../../provision/index.ts");
+  const { portRanges, siteOf } = await import("../../../../provision/index.ts");
   const place = openPlace(context, "ps", { onlyLooks: true });
   const layout = await meantLayout(place, input);
   const rows = await siteOf(place, layout).list();
-  if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(rows)}\n`);
-  else {
-    const say = commandSay(context);
-    const states = {
-      running: say("running"),
-      paused: say("isPaused"),
-      stopped: say("notRunning"),
-      lost: say("isLost"),
-    };
-    const cells = rows.map(({ id, node, state, pid, ports, topology, isJava }) => [
-      isJava ? `${id} (Java)` : id,
-      node,
-      states[state],
-      String(pid ?? "-"),
-      portsText(ports),
-      topology ?? "",
-    ]);
-    const heads = [say("processHead"), say("nodeHead"), say("stateHead"), say("pidHead"), say("portsHead"), "topology"];
-    for (const line of table([heads, ...cells])) context.stdout.write(`${line.trimEnd()}\n`);
-  }
+  const say = commandSay(context);
+  const states = { running: say("running"), paused: say("isPaused"), stopped: say("notRunning"), lost: say("isLost") };
+  const cells = rows.map(({ id, node, state, pid, ports, topology, isJava }) => [
+    isJava ? `${id} (Java)` : id,
+    node,
+    states[state],
+    String(pid ?? "-"),
+    portRanges(ports).join(" "),
+    topology ?? "",
+  ]);
+  const heads = [say("processHead"), say("nodeHead"), say("stateHead"), say("pidHead"), say("portsHead"), "topology"];
+  answer(context, rows, tableText([heads, ...cells]));
 }
 
 async function runClusters(context: CommandContext): Promise<void> {
@@ -64,28 +54,12 @@ async function runClusters(context: CommandContext): Promise<void> {
     const running = processes.filter(({ pid }) => pid !== null).length;
     rows.push({ name, running, processes: processes.length, ports: layout.spec.ports, folder: layout.folder });
   }
-  if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify(rows)}\n`);
-  else if (rows.length === 0) context.stdout.write(`${say("noClusters")}\n`);
-  else {
-    const cells = rows.map(({ name, running, processes, ports, folder }) => [
-      name,
-      say("someRun", { running, all: processes }),
-      String(ports),
-      folder,
-    ]);
-    const heads = [say("clusterHead"), say("processesHead"), say("portsHead"), say("folder")];
-    for (const line of table([heads, ...cells])) context.stdout.write(`${line.trimEnd()}\n`);
-  }
-}
-
-/** Shortens a list of ports to `6700-6703`. */
-function portsText(ports: readonly number[]): string {
-  const parts: string[] = [];
-  for (let index = 0; index < ports.length; ) {
-    let end = index;
-    while (ports[end + 1] === (ports[end] as number) + 1) end++;
-    parts.push(end === index ? String(ports[index]) : `${ports[index]}-${ports[end]}`);
-    index = end + 1;
-  }
-  return parts.join(" ");
+  const cells = rows.map(({ name, running, processes, ports, folder }) => [
+    name,
+    say("someRun", { running, all: processes }),
+    String(ports),
+    folder,
+  ]);
+  const heads = [say("clusterHead"), say("processesHead"), say("portsHead"), say("folder")];
+  answer(context, rows, rows.length === 0 ? `${say("noClusters")}\n` : tableText([heads, ...cells]));
 }

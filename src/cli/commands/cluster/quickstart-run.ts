@@ -17,18 +17,19 @@ import {
   workerResults,
 } from "../../../../provision/index.ts";
 import { exitCodes, packageFolder, pause, type Runtime, StormLabError, shellWord } from "../../../base/index.ts";
-import { NimbusClient } from "../../../client/index.ts";
+import { type NimbusCalls, NimbusClient } from "../../../client/index.ts";
 import { parseStormYaml, StormConf } from "../../../conf/index.ts";
 import { leftTable } from "../../../language/index.ts";
 import { inFlowOrder } from "../../../local/index.ts";
 import { type Answers, fileOf, freeName, newDraft } from "../../../tui/wizard/index.ts";
-import { mergeReports, type TopologyReport, type WorkerProgress, type WorkerReport } from "../../../worker/index.ts";
+import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../worker/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { aliasFor, ownFile } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
-import { componentTable, handled, metricLines, progressLine, resultLines } from "../local/report-text.ts";
+import { progressLine } from "../local/report-text.ts";
+import { endRun } from "../local/screen.ts";
 import { type Submitted, submitFile } from "../submit-run.ts";
-import { commandSay } from "../texts.ts";
+import { commandSay, tellPerson } from "../texts.ts";
 import { runningFile } from "./cluster-file.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
@@ -40,7 +41,6 @@ const usualName = "quickstart";
 const usualTopology = "word-count";
 /** A key in the conf of the topologies that this command submits. It tells a later run which topologies it may replace. */
 const runKey = "storm-lab.quickstart";
-type NimbusCalls = NimbusClient["calls"];
 const lookMs = 500;
 const plainLineMs = 2000;
 /** The bundled text takes seconds. A machine that needs this long is stuck. */
@@ -66,7 +66,7 @@ export async function runQuickstart(context: CommandContext, input: CommandInput
   } finally {
     if (isMade && !keeps) await leave(context, place, name);
   }
-  if (keeps && context.globals.output === "text") context.stdout.write(await nextCommands(context, place, name));
+  if (keeps) tellPerson(context, await nextCommands(context, place, name));
   return exitCodes.done;
 }
 
@@ -119,7 +119,7 @@ async function leave(context: CommandContext, place: Place, name: string): Promi
     .filter(({ run, isKilled }) => run === null && !isKilled)
     .map((topology) => topology.name);
   if (others.length === 0) return removeCluster(context, place, name);
-  say(context, `${commandSay(context)("staysForOthers", { name, topologies: others.join(", ") })}\n`);
+  tellPerson(context, `${commandSay(context)("staysForOthers", { name, topologies: others.join(", ") })}\n`);
 }
 
 async function count(context: CommandContext, place: Place, name: string, input: CommandInput): Promise<void> {
@@ -129,7 +129,8 @@ async function count(context: CommandContext, place: Place, name: string, input:
       ? join(packageFolder(), "labs", "word-count", "solution", "topology.ts")
       : resolve(String(input.args.file));
   const layout = await loadCluster(place, name);
-  const conf = new StormConf(parseStormYaml(await textOf(runtime, layout.clientYaml), layout.clientYaml).values);
+  const yaml = Buffer.from(await runtime.fs.readFile(layout.clientYaml)).toString();
+  const conf = new StormConf(parseStormYaml(yaml, layout.clientYaml).values);
   await using client = new NimbusClient({ runtime, conf, signal: context.interrupted });
   const others = await removeOld(runtime, client);
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
@@ -199,9 +200,10 @@ async function watch(
 ): Promise<void> {
   const { runtime } = place;
   const { stdout, interrupted } = context;
+  const say = commandSay(context);
   const flow = inFlowOrder(submitted.topology.description.components);
   const live = stdout.interactive
-    ? new LiveTable({ terminal: stdout, timers: runtime.timers, name: submitted.name, flow, say: commandSay(context) })
+    ? new LiveTable({ terminal: stdout, timers: runtime.timers, name: submitted.name, flow, say })
     : null;
   const workers = new Set(submitted.info?.executors.map(({ host, port }) => `${host}:${port}`)).size;
   const startMs = runtime.clock.monotonicMs();
@@ -219,14 +221,14 @@ async function watch(
       const sum = (of: (result: Results) => number) => results.reduce((total, result) => total + of(result), 0);
       const quiet = results.length === workers && results.every((result) => result.quiet);
       if (quiet && sum((result) => result.sent) === sum((result) => result.received) && now === before)
-        return end(context, live, flow, report, seconds());
+        return endRun(context, { live, flow }, report, seconds(), [say("counted", { seconds: seconds().toFixed(1) })]);
       before = quiet ? now : "";
       if (interrupted.aborted) return;
       if (seconds() * 1000 > patienceMs) throw notInTime(submitted.name, layout);
       live?.draw(report, seconds());
       if (live === null && runtime.clock.monotonicMs() - lineMs >= plainLineMs) {
         lineMs = runtime.clock.monotonicMs();
-        say(context, `${progressLine(report.components, flow, seconds())}\n`);
+        tellPerson(context, `${progressLine(report.components, flow, seconds())}\n`);
       }
       await pause(runtime.timers, lookMs);
     }
@@ -234,30 +236,6 @@ async function watch(
     live?.restore();
     throw error;
   }
-}
-
-function end(
-  context: CommandContext,
-  live: LiveTable | null,
-  flow: readonly string[],
-  report: TopologyReport,
-  seconds: number,
-): void {
-  if (context.globals.output !== "text") {
-    const { results, components } = report;
-    context.stdout.write(`${JSON.stringify({ ...results, components, seconds: Number(seconds.toFixed(3)) })}\n`);
-    return;
-  }
-  const words = commandSay(context);
-  const rateOf = (id: string) => handled(report.components[id]) / Math.max(0.001, seconds);
-  if (live !== null) live.end(report, seconds);
-  else
-    say(
-      context,
-      `${[...componentTable(report.components, flow, rateOf, context.stdout.columns), "", ...resultLines(report, words)].join("\n")}\n`,
-    );
-  for (const line of metricLines(report.components, flow, words)) say(context, `${line}\n`);
-  say(context, `${words("counted", { seconds: seconds.toFixed(1) })}\n`);
 }
 
 async function nextCommands(context: CommandContext, place: Place, name: string): Promise<string> {
@@ -277,14 +255,6 @@ async function nextCommands(context: CommandContext, place: Place, name: string)
   ]);
   const looks = leftTable(await Promise.all(rows));
   return `\n${[words("staysUp", { name }), ...first, "", words("lookAround"), ...looks].join("\n")}\n`;
-}
-
-function say({ globals, stdout }: CommandContext, text: string): void {
-  if (globals.output === "text") stdout.write(text);
-}
-
-async function textOf(runtime: Runtime, file: string): Promise<string> {
-  return new TextDecoder().decode(await runtime.fs.readFile(file));
 }
 
 function notWatchable(file: string): StormLabError {

@@ -3,7 +3,7 @@ import type { ClusterStatus } from "../../../../provision/index.ts";
 import { exitCodes, shellWord, visibleText } from "../../../base/index.ts";
 import { table } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { commandSay } from "../texts.ts";
+import { commandSay, markOf, tableText } from "../texts.ts";
 import { clusterOption, meantLayout, openPlace } from "./place.ts";
 
 export const statusCommand: CommandSpec = {
@@ -45,10 +45,8 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 function show(context: CommandContext, status: ClusterStatus): void {
   const { stdout, globals } = context;
   const say = commandSay(context);
-  const mark = (well: boolean) =>
-    well ? stdout.style("green", globals.ascii ? "ok" : "✓") : stdout.style("red", globals.ascii ? "!!" : "✗");
   stdout.write(`${say("cluster", { name: status.name })}\n`);
-  for (const { well, text } of status.parts) stdout.write(`${mark(well)} ${text[globals.language]}\n`);
+  for (const { well, text } of status.parts) stdout.write(`${markOf(context, well)} ${text[globals.language]}\n`);
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling }) => [
     name,
@@ -59,9 +57,8 @@ function show(context: CommandContext, status: ClusterStatus): void {
     // The lines above have told why a scheduler failed.
     scheduling.replace(/\. The scheduler failed.*/s, ""),
   ]);
-  stdout.write("\n");
   const heads = ["topology", say("statusHead"), "workers", "executors", say("uptimeHead"), say("schedulingHead")];
-  for (const line of table([heads, ...cells])) stdout.write(`${line.trimEnd()}\n`);
+  stdout.write(`\n${tableText([heads, ...cells])}`);
   for (const topology of status.topologies) showThreads(context, topology);
   for (const { name, errors } of status.topologies) {
     const word = shellWord(name);

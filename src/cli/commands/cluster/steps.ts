@@ -1,18 +1,12 @@
 /** Shows a plan and its progress: ticked lines for people, and one event in a line for programs. */
 import { type Plan, type PlanStep, stepsOf } from "../../../../provision/index.ts";
-import type { Text } from "../../../language/index.ts";
-import { cut } from "../../../language/index.ts";
+import { cut, type Text } from "../../../language/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { commandSay } from "../texts.ts";
+import { answer, commandSay } from "../texts.ts";
 
 export function showPlan(context: CommandContext, plan: Plan): void {
-  const { globals, stdout } = context;
+  const { globals } = context;
   const steps = stepsOf(plan);
-  if (globals.output !== "text") {
-    const actions = steps.map(({ text }) => text.en);
-    stdout.write(`${JSON.stringify({ v: 1, type: "plan", summary: plan.summary.en, actions })}\n`);
-    return;
-  }
   const say = commandSay(context);
   const folders = steps.filter(({ node, action }) => node === null && action.kind === "folder").length;
   const told = new Set<string>();
@@ -28,23 +22,20 @@ export function showPlan(context: CommandContext, plan: Plan): void {
       return [say("writeOnHost", { node, count })];
     }),
   ];
-  writeNumbered(context, plan.summary[globals.language], lines);
+  const actions = steps.map(({ text }) => text);
+  showLines(context, plan.summary, actions, lines);
 }
 
-/** Shows a plan that does more than change a cluster's folders and processes. */
-export function showLines(context: CommandContext, summary: Text, lines: readonly Text[]): void {
-  const { globals, stdout } = context;
-  const texts = lines.map((line) => line[globals.language]);
-  if (globals.output === "text") writeNumbered(context, summary[globals.language], texts);
-  else
-    stdout.write(
-      `${JSON.stringify({ v: 1, type: "plan", summary: summary.en, actions: lines.map(({ en }) => en) })}\n`,
-    );
-}
-
-function writeNumbered({ stdout }: CommandContext, summary: string, lines: readonly string[]): void {
-  stdout.write(`${summary}\n`);
-  for (const [index, line] of lines.entries()) stdout.write(`${String(index + 1).padStart(4)}  ${line}\n`);
+/** Shows any plan. Programs get all `actions`; people get `lines`, which may be fewer. */
+export function showLines(
+  context: CommandContext,
+  summary: Text,
+  actions: readonly Text[],
+  lines = actions.map((action) => action[context.globals.language]),
+): void {
+  const numbered = lines.map((line, index) => `${String(index + 1).padStart(4)}  ${line}\n`);
+  const data = { v: 1, type: "plan", summary: summary.en, actions: actions.map(({ en }) => en) };
+  answer(context, data, `${summary[context.globals.language]}\n${numbered.join("")}`);
 }
 
 function isFile({ kind }: Plan["actions"][number]): boolean {
@@ -110,7 +101,6 @@ export class StepLines {
 
   private line(state: keyof typeof marks, text: string): void {
     const { globals, stdout } = this.context;
-    if (globals.output !== "text") return;
     this.show([]);
     const [colour, mark, plain] = marks[state];
     stdout.write(`${stdout.style(colour, globals.ascii ? plain : mark)} ${text}\n`);

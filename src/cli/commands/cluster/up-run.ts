@@ -27,11 +27,11 @@ import { isStormLabError } from "../../../base/index.ts";
 import { schedulerFileOf } from "../../../conf/index.ts";
 import { leftTable, textIn } from "../../../language/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
+import { isOnPath } from "../../shell.ts";
 import { badOption } from "../option-values.ts";
-import { installedPrometheus } from "../prometheus.ts";
-import { commandSay } from "../texts.ts";
+import { answer, commandSay, tellPerson } from "../texts.ts";
 import { fileAt, fileToChange, runningFile, withSource } from "./cluster-file.ts";
-import { confirm, needsYes, notAgreed } from "./confirm.ts";
+import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
 import { hintFor, namedCluster, openPlace } from "./place.ts";
 import { requireFitHosts } from "./preflight.ts";
 import { StepLines, showPlan } from "./steps.ts";
@@ -86,7 +86,7 @@ export async function converge(
   if (options.onlyNews === true && stepsOf(prepared.plan).length === 0) return;
   if (options.yes !== true) await askBeforeStops(context, prepared.plan);
   const lines = new StepLines(context);
-  if (context.globals.output === "text") context.stdout.write(`${prepared.plan.summary[context.globals.language]}\n`);
+  tellPerson(context, `${prepared.plan.summary[context.globals.language]}\n`);
   await siteOf(place, prepared.layout)
     .applyUp(prepared, {
       onStep: (step) => lines.step(step),
@@ -114,7 +114,7 @@ function tellInterrupted({ interrupted, globals, stderr }: CommandContext, error
 /** Without a terminal, nobody can be asked. Processes are then restarted without a question, but deleting something needs `--yes`. */
 async function askBeforeStops(context: CommandContext, plan: Plan): Promise<void> {
   const { all, forGood } = endingsOf(plan);
-  if (!context.stdout.interactive || context.globals.output !== "text") {
+  if (!canAsk(context)) {
     if (forGood.length > 0) throw needsYes(forGood.map(({ text }) => text));
     return;
   }
@@ -143,7 +143,7 @@ async function wantedCluster(place: Place, input: CommandInput): Promise<{ name:
   if (options.zookeeper !== undefined) edits.push([["zookeeper", "servers"], numberOr(String(options.zookeeper))]);
   if (options.scheduler !== undefined) edits.push([schedulerKey, schedulerMeant(String(options.scheduler))]);
   if (options.with === "prometheus") {
-    const canRun = spec.target === "processes" && installedPrometheus() !== null;
+    const canRun = spec.target === "processes" && isOnPath("prometheus");
     edits.push([["prometheus"], canRun ? "server" : "file"]);
   }
   const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
@@ -180,7 +180,6 @@ function numberOr(text: string): number | string {
 }
 
 function tellUp(context: CommandContext, layout: ClusterLayout, seconds: number): void {
-  const { globals, stdout } = context;
   const { spec, folder, ensemble, nodes, ports } = layout;
   const nimbus = nodes.slice(0, spec.nimbus.count).map(({ address, nimbusPort }) => `${address}:${nimbusPort}`);
   const drpc = nodes.slice(0, spec.drpc.count).map(({ address }) => `${address}:${ports.drpc}`);
@@ -188,11 +187,7 @@ function tellUp(context: CommandContext, layout: ClusterLayout, seconds: number)
   const prometheus = uiUrls(layout, "prometheus");
   const zookeeper = ensemble.seats.map(({ host, clientPort }) => `${host}:${clientPort}`);
   const slots = spec.supervisors.count * spec.supervisors.slots;
-  if (globals.output !== "text") {
-    const event = { v: 1, type: "up", name: spec.name, folder, seconds, nimbus, zookeeper, slots, drpc, ui };
-    stdout.write(`${JSON.stringify(event)}\n`);
-    return;
-  }
+  const event = { v: 1, type: "up", name: spec.name, folder, seconds, nimbus, zookeeper, slots, drpc, ui };
   const say = commandSay(context);
   const rows: ReadonlyArray<readonly [string, readonly string[]]> = [
     ["ZooKeeper", zookeeper],
@@ -205,12 +200,11 @@ function tellUp(context: CommandContext, layout: ClusterLayout, seconds: number)
     [say("folder"), [folder]],
   ];
   const lines = leftTable(rows.filter(([, all]) => all.length > 0).map(([name, all]) => [`  ${name}`, all.join("  ")]));
-  stdout.write(`\n${say("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`);
+  answer(context, event, `\n${say("isUp", { name: spec.name, seconds: seconds.toFixed(1) })}\n${lines.join("\n")}\n`);
   tellOpenPorts(context, layout);
 }
 
 /** Tells people which ports other machines can reach, and what that permits. */
-function tellOpenPorts({ globals, stdout }: CommandContext, layout: ClusterLayout): void {
-  if (globals.output !== "text") return;
-  for (const line of openPortLines(layout)) stdout.write(`\n${line[globals.language]}\n`);
+function tellOpenPorts(context: CommandContext, layout: ClusterLayout): void {
+  for (const line of openPortLines(layout)) tellPerson(context, `\n${line[context.globals.language]}\n`);
 }

@@ -1,7 +1,6 @@
 /** Runs the wizard on this process's terminal. */
-import { readFileSync } from "node:fs";
 import type { Place } from "../../../../provision/index.ts";
-import type { Answers, MachineLimits, WizardOptions } from "../../../tui/wizard/index.ts";
+import type { Answers, WizardOptions } from "../../../tui/wizard/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 
 /** True: a person who can answer sits at the terminal. */
@@ -19,6 +18,7 @@ export async function askForCluster(
   asked: Pick<WizardOptions, "draft" | "given" | "isThere">,
 ): Promise<Answers | null> {
   const { runWizard, wizardSay } = await import("../../../tui/wizard/index.ts");
+  const { openFilesMax } = await import("../doctor/machine-facts.ts");
   const { globals, stdout, interrupted } = context;
   const say = wizardSay(globals.language, globals.ascii);
   const answers = await runWizard({
@@ -32,7 +32,7 @@ export async function askForCluster(
       process.stdout.on("resize", listener);
       return () => process.stdout.off("resize", listener);
     },
-    machine: machineLimits(),
+    machine: { availableMb: process.availableMemory() / bytesOfMb, openFiles: openFilesMax() },
     localUser: (await import("./open-hosts.ts")).localUser(),
     ...asked,
   });
@@ -43,17 +43,3 @@ export async function askForCluster(
 }
 
 const bytesOfMb = 1_000_000;
-
-function machineLimits(): MachineLimits {
-  return { availableMb: process.availableMemory() / bytesOfMb, openFiles: openFilesLimit() };
-}
-
-/** Returns the limit of open files. Node has raised it as far as it can. Source: proc_pid_limits(5). */
-function openFilesLimit(): number | null {
-  try {
-    const [, soft] = /^Max open files\s+(\d+)/m.exec(readFileSync("/proc/self/limits", "utf8")) ?? [];
-    return soft === undefined ? null : Number(soft);
-  } catch {
-    return null;
-  }
-}

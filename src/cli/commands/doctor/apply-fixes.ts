@@ -1,9 +1,12 @@
 /** Applies the safe fixes, after it has shown them and asked. */
+
+import { dirname } from "node:path";
 import * as provision from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../base/index.ts";
 import type { Finding, SafeFix } from "../../../doctor/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { confirm } from "../cluster/confirm.ts";
+import { tellPerson } from "../texts.ts";
 import type { DoctorSay } from "./doctor-texts.ts";
 
 /** Returns the findings that were fixed. */
@@ -14,20 +17,18 @@ export async function applyFixes(
   yes: boolean,
   say: DoctorSay,
 ): Promise<ReadonlySet<Finding>> {
-  const { globals, stdout } = context;
-  const tell = (text: string) => (globals.output === "text" ? stdout.write(text) : undefined);
-  const fixable = findings.filter(({ safe }) => safe !== null);
-  tell(`\n${say(fixable.length === 0 ? "nothingSafe" : "plan")}\n`);
-  for (const { safe } of fixable) if (safe !== null) tell(`  ${describe(safe, say)}\n`);
-  if (fixable.length === 0) return new Set();
-  if (!yes && !stdout.interactive) throw needsYes();
+  const fixes = findings.flatMap(({ safe }) => safe ?? []);
+  const describe = (fix: SafeFix) => say(fix.kind, { ...fix });
+  tellPerson(context, `\n${say(fixes.length === 0 ? "nothingSafe" : "plan")}\n`);
+  for (const fix of fixes) tellPerson(context, `  ${describe(fix)}\n`);
+  if (fixes.length === 0) return new Set();
+  if (!yes && !context.stdout.interactive) throw needsYes();
   if (!yes && !(await confirm(context, say("ask")))) return new Set();
-  for (const { safe } of fixable) {
-    if (safe === null) continue;
-    await apply(place, safe);
-    tell(`${describe(safe, say)}: ${say("done")}\n`);
+  for (const fix of fixes) {
+    await apply(place, fix);
+    tellPerson(context, `${describe(fix)}: ${say("done")}\n`);
   }
-  return new Set(fixable);
+  return new Set(findings.filter(({ safe }) => safe !== null));
 }
 
 async function apply(place: provision.Place, one: SafeFix): Promise<void> {
@@ -40,7 +41,7 @@ async function apply(place: provision.Place, one: SafeFix): Promise<void> {
 
 /** Creates a new file, and never overwrites one that somebody has written meanwhile. */
 async function writeNew({ runtime: { fs } }: provision.Place, path: string, bytes: Uint8Array): Promise<void> {
-  await fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+  await fs.makeDirectory(dirname(path));
   const file = await fs.open(path, "create-new");
   try {
     await file.write(bytes, 0);
@@ -60,10 +61,6 @@ async function wake(
     if (kind === "start") await site.start(rows);
     else await site.signal(rows, "SIGCONT");
   });
-}
-
-function describe(one: SafeFix, say: DoctorSay): string {
-  return say(one.kind, { ...one });
 }
 
 function needsYes(): StormLabError {

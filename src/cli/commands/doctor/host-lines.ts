@@ -1,5 +1,5 @@
 /** Prints one line for each machine of a cluster that the doctor has examined. */
-import type { HostLook } from "../../../../provision/index.ts";
+import type { HostFacts, HostLook } from "../../../../provision/index.ts";
 import { isStormLabError } from "../../../base/index.ts";
 import { leftTable } from "../../../language/index.ts";
 import type { DoctorSay } from "./doctor-texts.ts";
@@ -10,10 +10,7 @@ export function hostLines(looks: readonly HostLook[], say: DoctorSay): string[] 
   const heads = [say("node"), say("host"), say("memory"), say("disk"), say("clock"), say("system")];
   const rows = looks.map(({ node, address, found }) => {
     if (isStormLabError(found)) return [node, address, "", "", "", say("notReached")];
-    const { availableBytes, freeBytes, aheadMs, system, kernel, processor, glibc } = found as Exclude<
-      typeof found,
-      Error
-    >;
+    const { availableBytes, freeBytes, aheadMs, system, kernel, processor, glibc } = found as HostFacts;
     const clock = aheadMs === null ? "?" : `${aheadMs < 0 ? "-" : "+"}${(Math.abs(aheadMs) / 1000).toFixed(1)} s`;
     const told = [system === "" ? kernel : system, ...(glibc === null ? [] : [`glibc ${glibc}`]), processor];
     return [node, address, sizeText(availableBytes), sizeText(freeBytes), clock, told.join(", ")];

@@ -1,10 +1,17 @@
 /** Collects the facts about this machine that the doctor's checks need. */
 import { lookup } from "node:dns/promises";
-import { readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
 import { mkdtemp, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { type ClusterLayout, javaFactsHere, type Place, siteOf, stalePidFiles } from "../../../../provision/index.ts";
+import {
+  type ClusterLayout,
+  javaFactsHere,
+  type Place,
+  portProblem,
+  siteOf,
+  stalePidFiles,
+} from "../../../../provision/index.ts";
 import { messageOf } from "../../../base/index.ts";
 import type { Machine, MachineFacts, TakenPort } from "../../../doctor/index.ts";
 
@@ -28,7 +35,7 @@ export async function gatherMachineFacts(
   needed: readonly ClusterLayout[],
   known: readonly ClusterLayout[],
 ): Promise<MachineFacts> {
-  const path = await nearestFolder(place.home);
+  const path = nearestFolder(place.home);
   const { bavail, bsize } = await statfs(path);
   // Nodes in containers use this machine's Java.
   const software = [...needed, ...known].flatMap((layout) => (siteOf(place, layout).hasHosts ? [] : layout.software));
@@ -69,14 +76,8 @@ async function problemOf(work: () => Promise<unknown>): Promise<string | null> {
 }
 
 /** Returns the nearest existing parent of a folder that will be made later. */
-async function nearestFolder(path: string): Promise<string> {
-  for (let folder = path; ; folder = dirname(folder)) {
-    const isThere = await statfs(folder).then(
-      () => true,
-      () => false,
-    );
-    if (isThere || folder === dirname(folder)) return folder;
-  }
+function nearestFolder(path: string): string {
+  return existsSync(path) || path === dirname(path) ? path : nearestFolder(dirname(path));
 }
 
 function glibcVersion(): string | null {
@@ -91,7 +92,7 @@ function availableBytes(): number {
 }
 
 /** Returns the hard limit, since Node raises its own limit up to it. */
-function openFilesMax(): number | null {
+export function openFilesMax(): number | null {
   const limit = /^Max open files\s+\S+\s+(\d+)/m.exec(textOf("/proc/self/limits"))?.[1];
   return limit === undefined ? null : Number(limit);
 }
@@ -107,21 +108,11 @@ async function takenPorts(place: Place, layout: ClusterLayout): Promise<TakenPor
   const found: TakenPort[] = [];
   for (const { id, node, ports } of layout.daemons) {
     for (const { host, port, use } of stopped.has(id) ? ports : []) {
-      if (own.has(`${node}:${port}`) || (await isFree(place, host, port))) continue;
+      if (own.has(`${node}:${port}`) || (await portProblem(place.runtime, host, port)) === null) continue;
       found.push({ host, port, use, holder: holderOf(host, port), isAdminServer: await isAdminServer(host, port) });
     }
   }
   return found;
-}
-
-async function isFree({ runtime }: Place, host: string, port: number): Promise<boolean> {
-  try {
-    const listener = await runtime.net.listen({ host, port }, (socket) => socket.destroy());
-    await listener.close();
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 const adminAnswerMs = 1000;

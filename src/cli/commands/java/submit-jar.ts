@@ -91,13 +91,12 @@ export async function submitJar(context: CommandContext, input: CommandInput, ja
   const submitted = await submittedBy(run, before, client);
   if (submitted.length === 0) warn(context, commandSay(context)("nothingSubmitted", { program: mainClass }));
   const bytes = (await runtime.fs.stat(jar))?.size ?? 0;
-  for (const name of submitted)
-    tellSubmitted(
-      ...([context, cluster, name, bytes] as const),
-      options.wait === false ? null : await placed(context, runtime, client, name),
-    );
+  for (const name of submitted) {
+    const info = options.wait === false ? null : await placed(context, runtime, client, name);
+    tellSubmitted(context, cluster, name, bytes, info);
+  }
   const [first] = submitted;
-  if (context.globals.output === "text" && first !== undefined) tellNext(context, first, options);
+  if (first !== undefined) tellNext(context, first, options);
   return exitCodes.done;
 }
 

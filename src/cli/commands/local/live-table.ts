@@ -22,29 +22,21 @@ export interface LiveTableOptions {
 }
 
 export class LiveTable {
-  private readonly terminal: Terminal;
-  private readonly timers: Timers;
-  private readonly name: string;
+  private readonly options: LiveTableOptions;
   private printed = "";
   private flushing: Timer | null = null;
-  private readonly flow: readonly string[];
-  private readonly say: CommandSay;
   private drawn: readonly string[] = [];
   private before: { readonly components: Components; readonly seconds: number } = { components: {}, seconds: 0 };
 
-  constructor({ terminal, timers, name, flow, say }: LiveTableOptions) {
-    this.terminal = terminal;
-    this.timers = timers;
-    this.name = visibleText(name);
-    this.flow = flow;
-    this.say = say;
+  constructor(options: LiveTableOptions) {
+    this.options = options;
   }
 
   /** Prints lines above the table. They appear a little later, many at once. */
   print(text: string): void {
     this.printed += text;
     if (this.printed.length > printedMax) this.flush();
-    else this.flushing ??= this.timers.after(printMs, () => this.flush());
+    else this.flushing ??= this.options.timers.after(printMs, () => this.flush());
   }
 
   /** Rates are measured since the last drawing. */
@@ -53,13 +45,13 @@ export class LiveTable {
     const spanSeconds = Math.max(0.001, seconds - before.seconds);
     const rateOf = (id: string) => (handled(components[id]) - handled(before.components[id])) / spanSeconds;
     this.before = { components, seconds };
-    this.show(this.table(components, rateOf, seconds), resultLines({ results }, this.say));
+    this.show(this.table(components, rateOf, seconds), resultLines({ results }, this.options.say));
   }
 
   /** The last table stays on the screen, with the mean rates of the whole run. */
   end({ components, results }: TopologyReport, seconds: number): void {
     const rateOf = (id: string) => handled(components[id]) / Math.max(0.001, seconds);
-    this.show(this.table(components, rateOf, seconds), resultLines({ results }, this.say));
+    this.show(this.table(components, rateOf, seconds), resultLines({ results }, this.options.say));
     this.drawn = [];
     this.restore();
   }
@@ -67,7 +59,7 @@ export class LiveTable {
   /** Leaves the screen as it is, and shows the cursor again. */
   restore(): void {
     this.flush();
-    this.terminal.showCursor();
+    this.options.terminal.showCursor();
   }
 
   private flush(): void {
@@ -76,22 +68,21 @@ export class LiveTable {
     if (this.printed === "") return;
     const text = this.printed;
     this.printed = "";
-    this.terminal.write(`${this.rewind()}${text}${this.drawn.map((line) => `${line}\n`).join("")}`);
+    this.options.terminal.write(`${this.rewind()}${text}${this.drawn.map((line) => `${line}\n`).join("")}`);
   }
 
   private table(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
-    const rows = componentTable(components, this.flow, rateOf, this.terminal.columns);
-    return ["", `${this.name}  ${seconds.toFixed(1)} s`, ...rows, ""];
+    const rows = componentTable(components, this.options.flow, rateOf, this.options.terminal.columns);
+    return ["", `${visibleText(this.options.name)}  ${seconds.toFixed(1)} s`, ...rows, ""];
   }
 
   private show(above: readonly string[], below: readonly string[]): void {
+    const { terminal } = this.options;
     // Lines that have scrolled off the screen cannot be replaced.
-    const lines = [...above, ...below]
-      .slice(0, this.terminal.rows - 1)
-      .map((line) => cut(line, this.terminal.columns - 1));
-    this.terminal.hideCursor();
+    const lines = [...above, ...below].slice(0, terminal.rows - 1).map((line) => cut(line, terminal.columns - 1));
+    terminal.hideCursor();
     this.flush();
-    this.terminal.write(`${this.rewind()}${lines.map((line) => `${line}\n`).join("")}`);
+    terminal.write(`${this.rewind()}${lines.map((line) => `${line}\n`).join("")}`);
     this.drawn = lines;
   }
 

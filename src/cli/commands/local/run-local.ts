@@ -16,7 +16,7 @@ import type { CommandSay } from "../texts.ts";
 import { AuthorWatch } from "./author-watch.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { progressLine } from "./report-text.ts";
-import { Screen } from "./screen.ts";
+import { endRun, Screen } from "./screen.ts";
 
 export interface LocalWords {
   readonly file: string;
@@ -61,7 +61,6 @@ export async function runLocal(context: CommandContext, words: LocalWords, load?
     author.run = run;
     screen.begin(run);
     await runToItsEnd(context, { runtime, run, screen, words });
-    return;
   } catch (error) {
     // The program has already run its topology itself.
     if (isStormLabError(error, "SL-PROGRAM-RAN-ITSELF")) return;
@@ -92,7 +91,8 @@ interface Scene {
   readonly words: LocalWords;
 }
 
-async function runToItsEnd({ globals, stdout, interrupted }: CommandContext, scene: Scene): Promise<void> {
+async function runToItsEnd(context: CommandContext, scene: Scene): Promise<void> {
+  const { globals, interrupted } = context;
   const { runtime, run, screen, words } = scene;
   const startedMs = runtime.clock.monotonicMs();
   const seconds = (): number => (runtime.clock.monotonicMs() - startedMs) / 1000;
@@ -109,8 +109,10 @@ async function runToItsEnd({ globals, stdout, interrupted }: CommandContext, sce
     timer?.cancel();
     const failure = await run.stop();
     if (report === null) screen.note(screen.say("stoppedBeforeOpen", { seconds: elapsed.toFixed(1) }));
-    else if (globals.output !== "text") stdout.write(`${jsonResult(report, elapsed)}\n`);
-    else screen.end(run, report, elapsed, lastLines(words, elapsed, interrupted.aborted, screen.say));
+    else {
+      const last = lastLines(words, elapsed, interrupted.aborted, screen.say);
+      endRun(context, { live: screen.live, flow: run.flow }, report, elapsed, last);
+    }
     if (failure === null) return;
     // After an interruption, errors of the command are not shown. This one is the author's, so it is shown here.
     if (interrupted.aborted) screen.error(failure);
@@ -154,11 +156,6 @@ function watch(runtime: Runtime, run: LocalRun, screen: Screen, seconds: () => n
         // The run is over, and its own promise tells why.
       });
   });
-}
-
-/** The published results by name, with the run's own `components` and `seconds`. */
-function jsonResult({ results, components }: TopologyReport, seconds: number): string {
-  return JSON.stringify({ ...results, components, seconds: Number(seconds.toFixed(3)) });
 }
 
 function lastLines(words: LocalWords, seconds: number, isStopped: boolean, say: CommandSay): string[] {

@@ -58,23 +58,30 @@ export class Screen {
     else stderr.write(text);
   }
 
-  end(run: LocalRun, report: TopologyReport, seconds: number, lastLines: readonly string[]): void {
-    const { stdout } = this.context;
-    const lines = metricLines(report.components, run.flow, this.say);
-    if (this.live !== null) this.live.end(report, seconds);
-    else {
-      const rateOf = (id: string) => handled(report.components[id]) / Math.max(0.001, seconds);
-      lines.unshift(
-        ...componentTable(report.components, run.flow, rateOf, stdout.columns),
-        "",
-        ...resultLines(report, this.say),
-      );
-    }
-    stdout.write(`${[...lines, ...lastLines].join("\n")}\n`);
-  }
-
   restore(): void {
     this.live?.restore();
     this.live = null;
   }
+}
+
+/** Prints the outcome of a run: for a person the last table, the results, the metrics and `lastLines`; for a program one object. */
+export function endRun(
+  context: CommandContext,
+  { live, flow }: { readonly live: LiveTable | null; readonly flow: readonly string[] },
+  report: TopologyReport,
+  seconds: number,
+  lastLines: readonly string[],
+): void {
+  const { components, results } = report;
+  if (context.globals.output !== "text") {
+    context.stdout.write(`${JSON.stringify({ ...results, components, seconds: Number(seconds.toFixed(3)) })}\n`);
+    return;
+  }
+  const say = commandSay(context);
+  const lines = [...metricLines(components, flow, say), ...lastLines];
+  const rateOf = (id: string) => handled(components[id]) / Math.max(0.001, seconds);
+  if (live !== null) live.end(report, seconds);
+  else
+    lines.unshift(...componentTable(components, flow, rateOf, context.stdout.columns), "", ...resultLines(report, say));
+  context.stdout.write(`${lines.join("\n")}\n`);
 }

@@ -2,7 +2,7 @@
  * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own blobs. Each file is
  * deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
  */
-import { type Runtime, readJson, replaceFile, writeJson } from "../../../base/index.ts";
+import { namesIn, type Runtime, readJson, replaceFile, writeJson } from "../../../base/index.ts";
 import type { Conf } from "../../../topology/index.ts";
 import { gzipThrift, StormTopology } from "../../../wire/thrift/index.ts";
 
@@ -15,6 +15,8 @@ export interface KeptTopology {
   /** The code archive, which Storm calls a jar. */
   readonly archive: Uint8Array<ArrayBuffer>;
 }
+
+type Said = Pick<KeptTopology, "status" | "conf" | "credentials">;
 
 const thrift = gzipThrift(StormTopology);
 /** Topology names have no dot, so no two topologies share a file. */
@@ -46,10 +48,7 @@ export class Kept {
 
   async topology(name: string): Promise<KeptTopology> {
     const read = (ending: string) => this.#read("topologies", `${name}${ending}`);
-    const said = readJson(Buffer.from(await read(endings.conf)).toString()) as Pick<
-      KeptTopology,
-      "status" | "conf" | "credentials"
-    >;
+    const said = readJson(Buffer.from(await read(endings.conf)).toString()) as Said;
     const topology = thrift.decode(await read(endings.topology));
     return { name, ...said, topology, archive: new Uint8Array(await read(endings.archive)) };
   }
@@ -83,9 +82,8 @@ export class Kept {
     await this.#runtime.fs.remove(this.folder);
   }
 
-  async #list(what: string): Promise<string[]> {
-    const { fs } = this.#runtime;
-    return (await fs.stat(`${this.folder}/${what}`)) === null ? [] : fs.list(`${this.folder}/${what}`);
+  #list(what: string): Promise<string[]> {
+    return namesIn(this.#runtime.fs, `${this.folder}/${what}`);
   }
 
   #read(what: string, file: string): Promise<Uint8Array> {

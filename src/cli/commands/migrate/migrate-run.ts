@@ -17,11 +17,11 @@ import {
 } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { fileToChange, runningFile } from "../cluster/cluster-file.ts";
-import { confirm, needsYes, notAgreed } from "../cluster/confirm.ts";
+import { canAsk, confirm, needsYes, notAgreed } from "../cluster/confirm.ts";
 import { meantCluster, openPlace } from "../cluster/place.ts";
 import { requireFitHosts, requireOwnKeys } from "../cluster/preflight.ts";
 import { badOption, wholeNumberOf } from "../option-values.ts";
-import { commandSay, warn } from "../texts.ts";
+import { answer, commandSay, warn } from "../texts.ts";
 import { carryOut } from "./carry-out.ts";
 import { Kept } from "./kept.ts";
 import { type Engine, type Migration, openCluster, titles } from "./migration.ts";
@@ -33,24 +33,17 @@ export async function runMigrate(context: CommandContext, input: CommandInput): 
   const to = engineNamed(String(input.args.engine));
   const place = openPlace(context, "migrate");
   const name = await meantCluster(place, input);
-  return withClusterLock(place, name, () => migrate(context, input, place, name, to));
+  return withClusterLock(place, name, async () => migrate(await planned(context, input, place, name, to), input));
 }
 
-async function migrate(
-  context: CommandContext,
-  input: CommandInput,
-  place: Place,
-  name: string,
-  to: Engine,
-): Promise<void> {
-  const migration = await planned(context, input, place, name, to);
-  const { from, layout, wanted, kept } = migration;
+async function migrate(migration: Migration, input: CommandInput): Promise<void> {
+  const { context, place, name, from, to, layout, wanted, kept } = migration;
   const say = migrateSay(context.globals);
+  const tell = (changed: boolean, text: string) =>
+    answer(context, { v: 1, type: "migrate", name, engine: to, changed }, `${text}\n`);
   const isOpen = from !== to || (await kept.topologies()).length + (await kept.blobs()).length > 0;
-  if (!isOpen && layout.spec.zookeeper.engine === wanted.spec.zookeeper.engine) {
-    tell(context, { name, engine: to, changed: false }, say("nothing", { name, engine: titles[to] }));
-    return;
-  }
+  if (!isOpen && layout.spec.zookeeper.engine === wanted.spec.zookeeper.engine)
+    return tell(false, say("nothing", { name, engine: titles[to] }));
   // Looks for problems on the new engine while the old one still runs.
   requireOwnKeys(wanted.spec, migration.clusterFile.source ?? "cluster.yaml");
   const prepared = await prepareChange(place, wanted.spec, copyOf(migration.clusterFile));
@@ -59,7 +52,8 @@ async function migrate(
   const running = from === to ? null : await runningNow(migration);
   await requireRunnable(migration, running ?? []);
   const copy = await personsFile(migration);
-  if (input.options.dryRun === true || isAsked(context, input)) await showMigration(migration, running ?? [], copy);
+  if (input.options.dryRun === true || (canAsk(context) && input.options.yes !== true))
+    await showMigration(migration, running ?? [], copy);
   if (input.options.dryRun === true) return;
   if (input.options.yes !== true) await agree(context, name, to);
   await carryOut(migration, running).catch((error: unknown) => {
@@ -67,7 +61,7 @@ async function migrate(
     throw error;
   });
   if (copy !== null) await writeFile(copy.path, copy.text);
-  tell(context, { name, engine: to, changed: true }, `\n${say("done", { name, engine: titles[to] })}`);
+  tell(true, `\n${say("done", { name, engine: titles[to] })}`);
 }
 
 async function planned(
@@ -112,17 +106,7 @@ function engineNamed(word: string): Engine {
 }
 
 async function agree(context: CommandContext, name: string, to: Engine): Promise<void> {
-  const { stdout, globals } = context;
-  if (!stdout.interactive || globals.output !== "text")
-    throw needsYes([migrateText("summary", { name, engine: titles[to] })]);
+  if (!canAsk(context)) throw needsYes([migrateText("summary", { name, engine: titles[to] })]);
   if (await confirm(context, commandSay(context)("goOn"))) return;
   throw notAgreed({ en: "run the command again and answer y, or add --yes", zh: "再运行一次并回答 y，或加上 --yes" });
-}
-
-function isAsked({ stdout, globals }: CommandContext, { options }: CommandInput): boolean {
-  return stdout.interactive && globals.output === "text" && options.yes !== true;
-}
-
-function tell({ globals, stdout }: CommandContext, result: object, text: string): void {
-  stdout.write(`${globals.output === "text" ? text : JSON.stringify({ v: 1, type: "migrate", ...result })}\n`);
 }

@@ -1,4 +1,6 @@
 /** Reads the topologies of a cluster before its migration, from ZooKeeper and nimbus of either engine. */
+
+import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { readJson } from "../../../base/index.ts";
 import { downloadBlob, type NimbusClient } from "../../../client/index.ts";
@@ -75,8 +77,5 @@ export function isPeoplesBlob(key: string): boolean {
 const topologyBlob = /-\d+-\d+-storm(?:jar\.jar|code\.ser|conf\.ser)$/;
 
 export async function contentOf(client: NimbusClient, key: string): Promise<Uint8Array<ArrayBuffer>> {
-  const { chunks } = await downloadBlob(client, key);
-  const parts: Uint8Array[] = [];
-  for await (const chunk of chunks) parts.push(chunk);
-  return new Uint8Array(Buffer.concat(parts));
+  return new Uint8Array(await buffer((await downloadBlob(client, key)).chunks));
 }

@@ -1,10 +1,9 @@
 /** Does the work of `storm-lab plot`. */
 import { writeFile } from "node:fs/promises";
-import { uiUrls } from "../../../../provision/index.ts";
 import { exitCodes, messageOf, StormLabError } from "../../../base/index.ts";
 import { UiClient, type UiCurves } from "../../../client/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { noUi } from "../cluster/open.ts";
+import { uiOf } from "../cluster/open.ts";
 import { meantLayout, openPlace } from "../cluster/place.ts";
 import { requireNewFile } from "../new-file.ts";
 import { answer } from "../texts.ts";
@@ -17,9 +16,7 @@ export async function runPlot(context: CommandContext, input: CommandInput): Pro
   if (!/\.(png|svg)$/i.test(file)) throw wrongOption("--file", file, `${name}.svg`);
   if (!(minutes > 0)) throw wrongOption("--minutes", String(input.options.minutes), "5");
   const place = openPlace(context, "plot");
-  const layout = await meantLayout(place, input);
-  const [url] = uiUrls(layout);
-  if (url === undefined) throw noUi(layout.spec.name);
+  const url = await uiOf(await meantLayout(place, input));
   const all = await new UiClient({ runtime: place.runtime, url }).curves(name);
   if (all === null || all.components.length === 0) throw noCurves(name);
   const curves = lastOf(all, minutes * 60_000);
