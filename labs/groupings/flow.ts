@@ -1,4 +1,6 @@
 /** Finds out how many tuples each task has got, from the cluster's graph and the tasks' own counters. */
+
+import { isSystemId } from "../../src/client/ui-picture.ts";
 import type { Evidence, LabCluster } from "../engine/index.ts";
 
 export interface Flow {
@@ -45,7 +47,7 @@ export async function flowOf(cluster: LabCluster, name: string): Promise<Flow | 
       .sort((a, b) => a.taskId - b.taskId);
   const readers = Object.entries(graph).flatMap(([bolt, { ":inputs": inputs }]) =>
     inputs
-      .filter((input) => !bolt.startsWith("__") && !input[":component"].startsWith("__"))
+      .filter((input) => !isSystemId(bolt) && !isSystemId(input[":component"]))
       .map((input) => ({
         bolt,
         stream: input[":stream"],

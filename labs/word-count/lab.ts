@@ -1,4 +1,6 @@
 /** Lab 2: the tutorial's word count and its traps: a missing file, a file that is read twice, scattered counts, and tuples without acks. */
+
+import { isSystemId } from "../../src/client/ui-picture.ts";
 import { type Act, type Asked, type ClusterLab, type Evidence, type LabCluster, spoutError } from "../engine/index.ts";
 import { type Counted, countedBy } from "./counted.ts";
 
@@ -218,9 +220,9 @@ async function textOf({ cluster, folder }: Asked): Promise<{ readonly lines: num
 
 /** Returns the grouping of the bolt that no other component reads. */
 async function groupingOfCounter(cluster: LabCluster, id: string): Promise<string> {
-  const graph = Object.entries(await cluster.ui.graph(id)).filter(([name]) => !name.startsWith("__"));
+  const graph = Object.entries(await cluster.ui.graph(id)).filter(([name]) => !isSystemId(name));
   const read = new Set(graph.flatMap(([, component]) => component[":inputs"].map((input) => input[":component"])));
   const last = graph.find(([name, component]) => component[":type"] === "bolt" && !read.has(name));
-  const inputs = last?.[1][":inputs"].filter((input) => !input[":component"].startsWith("__")) ?? [];
+  const inputs = last?.[1][":inputs"].filter((input) => !isSystemId(input[":component"])) ?? [];
   return inputs.map((input) => input[":grouping"].toUpperCase()).join(", ") || "NONE";
 }

@@ -1,8 +1,9 @@
 /** The state of the cluster as the ui daemon's event stream sends it: first a picture, then each change. This code is pure. */
 import type { UiHappening, UiPlace } from "./ui-answers.ts";
 
-export { topologyNameOf } from "../topology/topology-id.ts";
+export { isSystemId } from "../topology/topology-id.ts";
 export * from "./charts.ts";
+export * from "./happenings.ts";
 export { edgeKey, Rates, shortNumber } from "./rates.ts";
 
 export interface UiPicturedError {

@@ -3,7 +3,7 @@
  * them to the transport. It makes no promise and no closure for a tuple.
  */
 import { exitCodes, StormLabError } from "../base/index.ts";
-import type { TaskHook } from "../topology/index.ts";
+import { isSystemId, type TaskHook } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { Edges } from "./edges.ts";
 import { type Follower, mayBeFollowed } from "./following.ts";
@@ -327,7 +327,7 @@ function wrongValues(stream: StreamInfo, values: unknown): StormLabError {
 }
 
 function unknownStream(streamId: string, known: readonly string[]): StormLabError {
-  const declared = known.filter((id) => !id.startsWith("__")).join(", ") || "none";
+  const declared = known.filter((id) => !isSystemId(id)).join(", ") || "none";
   return new StormLabError({
     code: "SL-EMIT-STREAM",
     what: `a tuple was emitted on stream "${streamId}", which the component does not declare`,

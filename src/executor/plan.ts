@@ -12,6 +12,7 @@ import {
   countsForComponent,
   Fields,
   type InputSpec,
+  isSystemId,
   mergeConf,
   partitionFixed,
   type TopologyDescription,
@@ -50,7 +51,7 @@ export class StreamInfo {
     this.streamId = streamId;
     this.fields = new Fields(...fields);
     this.direct = direct;
-    this.system = streamId.startsWith("__");
+    this.system = isSystemId(streamId);
     this.acks = streamId.startsWith("__ack");
   }
 }

@@ -27,10 +27,6 @@ interface WithCommon {
   readonly common: ComponentCommon;
 }
 
-export function isSystemId(id: string): boolean {
-  return id.startsWith("__");
-}
-
 /** Spouts and bolts by id. */
 export function allComponents(topology: StormTopology): Map<string, Component> {
   return new Map<string, Component>([...topology.bolts, ...topology.spouts]);

@@ -5,7 +5,7 @@
 import { isStormLabError, messageOf, shortened } from "../base/index.ts";
 import { topologyFromThrift } from "../code/index.ts";
 import { checkConf, forOwnEngine, mappedBlobs, type StormConf } from "../conf/index.ts";
-import { parallelismMax, validateTopologyName } from "../topology/index.ts";
+import { isSystemId, parallelismMax, validateTopologyName } from "../topology/index.ts";
 import {
   type ComponentCommon,
   InvalidTopologyException,
@@ -17,7 +17,6 @@ import { type ConfObject, jsonObject, numberOf } from "./conf-values.ts";
 import {
   allComponents,
   componentConf,
-  isSystemId,
   metricsConsumers,
   parallelismHint,
   system,

@@ -1,7 +1,7 @@
 /** Places the components of a topology in its graph, with the spouts on the left. This code is pure. */
 import { Graph, layout } from "@dagrejs/dagre";
 import type { UiGraph } from "../client/index.ts";
-import { edgeKey } from "../client/ui-picture.ts";
+import { edgeKey, isSystemId } from "../client/ui-picture.ts";
 
 export interface PlacedNode {
   readonly id: string;
@@ -34,7 +34,7 @@ export function placed(shape: UiGraph, withSystem: boolean): PlacedGraph {
   const graph = new Graph({ multigraph: true });
   graph.setGraph({ rankdir: "LR", nodesep: 36, ranksep: 130, marginx: 12, marginy: 24 });
   graph.setDefaultEdgeLabel(() => ({}));
-  const isShown = (name: string) => withSystem || !name.startsWith("__");
+  const isShown = (name: string) => withSystem || !isSystemId(name);
   const ids = Object.keys(shape).filter(isShown);
   for (const id of ids) graph.setNode(id, { width: nodeWidth, height: nodeHeight });
   const inputs = ids.flatMap((to) =>

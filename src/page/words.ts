@@ -1,9 +1,10 @@
 /** All texts of the page, in English and Chinese. */
-import { chartTexts } from "../client/ui-picture.ts";
+import { chartTexts, happeningTexts } from "../client/ui-picture.ts";
 import { type Catalogue, type Language, type Say, speaker } from "../language/index.ts";
 
 const texts = {
   ...chartTexts,
+  ...happeningTexts,
   curves: { en: "The last hour", zh: "最近一小时" },
   noCurves: { en: "The curves begin when the workers report numbers.", zh: "worker 报告数字之后，曲线就会出现。" },
   cluster: { en: "Cluster", zh: "集群" },
@@ -180,29 +181,6 @@ const texts = {
   found: { en: "{count} found", zh: "找到 {count} 处" },
   atByte: { en: "at byte {at}", zh: "字节 {at} 处" },
   partOfLog: { en: "Bytes {start} to {end} of {size}", zh: "第 {start} 到 {end} 字节，共 {size} 字节" },
-  "nimbus-joined": { en: "nimbus {place} is there", zh: "nimbus {place} 加入" },
-  "nimbus-lost": { en: "nimbus {place} is gone", zh: "nimbus {place} 离线" },
-  "leader-elected": { en: "nimbus {place} leads", zh: "nimbus {place} 成为 leader" },
-  "leader-lost": { en: "nimbus {place} leads no more", zh: "nimbus {place} 不再是 leader" },
-  "supervisor-joined": {
-    en: "supervisor on {host} is there, with {slots|slot}",
-    zh: "{host} 上的 supervisor 加入，有 {slots} 个 slot",
-  },
-  "supervisor-lost": { en: "supervisor on {host} is gone", zh: "{host} 上的 supervisor 离线" },
-  "topology-submitted": { en: "{name} was submitted", zh: "提交了 {name}" },
-  "topology-status": { en: "{name}: {from} → {status}", zh: "{name}：{from} → {status}" },
-  "topology-removed": { en: "{name} is gone", zh: "{name} 已结束" },
-  "topology-scheduled": {
-    en: "{name} was placed: {given|slot} given, {taken} taken",
-    zh: "{name} 已分配：得到 {given} 个 slot，失去 {taken} 个",
-  },
-  "worker-started": { en: "{name}: a worker started on {place}", zh: "{name}：{place} 上的 worker 启动" },
-  "worker-ended": { en: "{name}: the worker on {place} ended", zh: "{name}：{place} 上的 worker 结束" },
-  "tuple-sampled": {
-    en: "{name}: {component} emitted {values}, which is followed",
-    zh: "{name}：{component} 发出 {values}，正在跟踪",
-  },
-  error: { en: "{name}: {component} reported: {error}", zh: "{name}：{component} 报告：{error}" },
 } satisfies Catalogue<string>;
 
 export type Word = keyof typeof texts;
@@ -210,8 +188,4 @@ export type Words = Say<Word>;
 
 export function wordsIn(language: Language): Words {
   return speaker(texts, language);
-}
-
-export function isWord(word: string): word is Word {
-  return Object.hasOwn(texts, word);
 }

@@ -67,7 +67,7 @@ export {
   type TopologyDescription,
   type TopologyFunction,
 } from "./topology.ts";
-export { topologyNameOf } from "./topology-id.ts";
+export { isSystemId, topologyNameOf } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";
 export type { Shape, Tuple } from "./tuple.ts";
 export type { TupleStep } from "./tuple-step.ts";

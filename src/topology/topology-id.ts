@@ -1,6 +1,11 @@
-/** Reads the id of a topology. This file imports nothing, so a browser can load it. */
+/** Reads the ids of topologies, components and streams. This file imports nothing, so a browser can load it. */
 
 /** An id consists of the name, the number of the submission, and its second: `words-1-1767225600`. */
 export function topologyNameOf(topologyId: string): string {
   return topologyId.replace(/-\d+-\d+$/, "");
+}
+
+/** True for the ids of Storm's own components and streams, such as `__acker` and `__tick`. */
+export function isSystemId(id: string): boolean {
+  return id.startsWith("__");
 }

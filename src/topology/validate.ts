@@ -5,6 +5,7 @@ import { type Conf, Config, countsForComponent, mergeConf, toConf, validateConf 
 import { cyclesOf } from "./cycles.ts";
 import { StreamCollector, type StreamSpec } from "./streams.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
+import { isSystemId } from "./topology-id.ts";
 
 /**
  * The maximum number of executors or tasks of one component. No storm-lab cluster needs so many, and a typing error such as 1e9 is found.
@@ -97,7 +98,7 @@ function validateId(id: unknown): void {
       "name it after what it does, such as split",
     );
   }
-  if (id.startsWith("__")) throw reserved(`component id "${id}"`);
+  if (isSystemId(id)) throw reserved(`component id "${id}"`);
 }
 
 function validateKind(draft: DraftComponent): void {
@@ -151,7 +152,7 @@ function streamsOf(componentId: string, collector: StreamCollector): Readonly<Re
       throw badStream(`component "${componentId}" declares a stream whose id is ${JSON.stringify(id)}`);
     }
     const where = `stream "${id}" of component "${componentId}"`;
-    if (id.startsWith("__")) throw reserved(where);
+    if (isSystemId(id)) throw reserved(where);
     if (Object.hasOwn(streams, id)) throw badStream(`${where} is declared twice`);
     if (!Array.isArray(fields)) {
       const hint = typeof fields === "string" ? `write a list: declare(["${fields}"])` : undefined;

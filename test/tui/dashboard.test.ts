@@ -57,7 +57,7 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     await terminal.until(/recorded-word-count was submitted/);
     const worker = (await lab.processes()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
-    await terminal.until(/✗ recorded-word-count: the worker \S+ ended/);
+    await terminal.until(/✗ recorded-word-count: the worker on \S+ ended/);
     terminal.type(":deactivate rec\t\r");
     await terminal.until(/type recorded-word-count to run/);
     terminal.type("recorded-word-count\r");

@@ -2,7 +2,7 @@
  * Checks that the code still makes the submitted topology. Nimbus may change conf and parallelism, but not components, streams and
  * groupings: workers that disagree on them would send tuples to the wrong tasks.
  */
-import type { ComponentSpec, TopologyDescription } from "../../topology/index.ts";
+import { type ComponentSpec, isSystemId, type TopologyDescription } from "../../topology/index.ts";
 
 /** Describes the first difference. Null: there is none. */
 export function differenceBetween(submitted: TopologyDescription, made: TopologyDescription): string | null {
@@ -20,7 +20,7 @@ export function differenceBetween(submitted: TopologyDescription, made: Topology
 
 /** Leaves out system components such as ackers, which no code makes. */
 function byId({ components }: TopologyDescription): Map<string, ComponentSpec> {
-  return new Map(components.filter(({ id }) => !id.startsWith("__")).map((spec) => [spec.id, spec]));
+  return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, spec]));
 }
 
 function differenceOf(a: ComponentSpec, b: ComponentSpec): string | null {

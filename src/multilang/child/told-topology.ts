@@ -11,6 +11,7 @@ import {
   type ComponentKind,
   type GroupingSpec,
   type InputSpec,
+  isSystemId,
   mergeConf,
   topologyDefaults,
 } from "../../topology/index.ts";
@@ -23,7 +24,7 @@ export function toldTopology({ conf: told, context }: Handshake, kind: Component
   const streams: StreamInfo[] = [];
   const components = new Map<string, PlannedComponent>();
   for (const id of new Set(componentOfTask.filter((name) => name !== ""))) {
-    const isSystem = id.startsWith("__");
+    const isSystem = isSystemId(id);
     const own = streamsOf(context, id).map(([streamId, fields]) => {
       const isDirect = targetsOf(context, streamId).some(({ grouping }) => grouping.type === "direct");
       return new StreamInfo(streams.length, id, streamId, fields, id === context.componentid && isDirect);

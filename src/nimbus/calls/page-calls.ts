@@ -2,7 +2,7 @@
 import { writeJson } from "../../base/index.ts";
 import { confWithoutSecrets } from "../../conf/index.ts";
 import { workerKindKey } from "../../rpc/index.ts";
-import { fieldsTaskIndex } from "../../topology/index.ts";
+import { fieldsTaskIndex, isSystemId } from "../../topology/index.ts";
 import {
   type ComponentAggregateStats,
   type ComponentPageInfo,
@@ -20,7 +20,7 @@ import { boltAggregate, nothingCounted, spoutAggregate } from "../stats/counted.
 import { slotName } from "../stats/executor-beats.ts";
 import { topologyNumbers } from "../stats/topology-stats.ts";
 import { workerSummaries } from "../stats/worker-summaries.ts";
-import { componentConf, eventLoggerId, isSystemId, parallelismHint, systemId } from "../system-topology.ts";
+import { componentConf, eventLoggerId, parallelismHint, systemId } from "../system-topology.ts";
 import { supervisorSummary } from "./summaries.ts";
 import { given, type TopologyView, viewTopology } from "./topology-view.ts";
 

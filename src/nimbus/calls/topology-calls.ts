@@ -1,6 +1,7 @@
 /** The calls that change topologies. Only the leading nimbus answers them. Source: Nimbus of Storm 2.8. */
 import { isStormLabError, messageOf, writeJson } from "../../base/index.ts";
 import { checkConf, forOwnEngine } from "../../conf/index.ts";
+import { isSystemId } from "../../topology/index.ts";
 import {
   applicationError,
   type KillOptions,
@@ -13,7 +14,6 @@ import { jsonObject } from "../conf-values.ts";
 import type { NimbusParts } from "../nimbus-parts.ts";
 import { proofsOfWorkers } from "../normalize.ts";
 import type { NimbusCalls } from "../readiness.ts";
-import { isSystemId } from "../system-topology.ts";
 import { notAlive, topologyId } from "../topology-names.ts";
 import type { StoredTopology } from "../topology-store.ts";
 import { invalid } from "../validate-topology.ts";

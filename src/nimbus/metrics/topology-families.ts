@@ -4,10 +4,10 @@
  * left out.
  */
 import { counter, gauge, type Labels, type MetricFamily } from "../../metrics/index.ts";
+import { isSystemId } from "../../topology/index.ts";
 import { addCounted, type Counted, countedIn, nothingCounted } from "../stats/counted.ts";
 import { type ExecutorBeat, type ExecutorPlace, slotName } from "../stats/executor-beats.ts";
 import { average, capacityOf } from "../stats/sums.ts";
-import { isSystemId } from "../system-topology.ts";
 
 export interface MeasuredTopology {
   readonly name: string;

@@ -2,6 +2,8 @@
  * The numbers of a component's page: totals for every window, and its streams, inputs and executors for one window. Source: StatsUtil of
  * Storm 2.8.
  */
+
+import { isSystemId } from "../../topology/index.ts";
 import type {
   BoltStats,
   ComponentAggregateStats,
@@ -11,7 +13,6 @@ import type {
   GlobalStreamId,
   SpoutStats,
 } from "../../wire/thrift/index.ts";
-import { isSystemId } from "../system-topology.ts";
 import { addCounted, boltAggregate, type Counted, countedIn, nothingCounted, spoutAggregate } from "./counted.ts";
 import type { ExecutorBeat } from "./executor-beats.ts";
 import { capacityOf, inputName, windows } from "./sums.ts";

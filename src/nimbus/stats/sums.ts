@@ -1,6 +1,7 @@
 /** Adds up counters over windows and streams, and computes averages weighted by counts. */
+
+import { isSystemId } from "../../topology/index.ts";
 import type { BoltStats, GlobalStreamId } from "../../wire/thrift/index.ts";
-import { isSystemId } from "../system-topology.ts";
 
 /** Bolts count by input. */
 type Inputs<T> = readonly (readonly [GlobalStreamId, T])[];

@@ -1,8 +1,9 @@
 /**
  * The numbers of a topology's page: each component in one window, and the whole topology in every window. Source: StatsUtil of Storm 2.8.
  */
+
+import { isSystemId } from "../../topology/index.ts";
 import type { TopologyStats } from "../../wire/thrift/index.ts";
-import { isSystemId } from "../system-topology.ts";
 import { addCounted, boltAggregate, type Counted, countedIn, nothingCounted, spoutAggregate } from "./counted.ts";
 import type { ExecutorBeat } from "./executor-beats.ts";
 import { average, capacityOf, windows } from "./sums.ts";

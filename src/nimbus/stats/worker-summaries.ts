@@ -1,7 +1,8 @@
 /** Lists the workers of a topology for the UI: what runs in each, and since when. */
+
+import { isSystemId } from "../../topology/index.ts";
 import type { WorkerSummary } from "../../wire/thrift/index.ts";
 import { given, type TopologyView } from "../calls/topology-view.ts";
-import { isSystemId } from "../system-topology.ts";
 import { type ExecutorPlace, portOf, slotName } from "./executor-beats.ts";
 
 /** `node`: only the workers of this supervisor. */

@@ -1,10 +1,10 @@
 /** The view of the events, newest first, and of the leaders over time. */
 import type { UiHappening, UiPlace } from "../../client/index.ts";
-import { clockText, topologyNameOf } from "../../client/ui-picture.ts";
+import { clockText, happeningText } from "../../client/ui-picture.ts";
 import type { Live } from "../client.ts";
 import { heading } from "../pieces.ts";
 import { h, part, still, useGrowing, useState, type View } from "../view.ts";
-import { isWord, type Words } from "../words.ts";
+import type { Words } from "../words.ts";
 
 export function eventsView({ t, live }: { readonly t: Words; readonly live: Live }): View {
   const [kind, setKind] = useState("");
@@ -50,27 +50,9 @@ const item = still(({ t, happening }: { readonly t: Words; readonly happening: U
     { class: `happening ${toneOf(happening.event)}` },
     h("time", { datetime: new Date(happening.atMs).toISOString() }, clockText(happening.atMs)),
     " ",
-    inWords(t, happening),
+    happeningText(happening, t, (host, port) => (port === null ? host : textOf({ host, port }))),
   ),
 );
-
-function inWords(t: Words, happening: UiHappening): string {
-  const { event, id = "", name = topologyNameOf(id), host = "", port = 0, place, given = [], taken = [] } = happening;
-  if (!isWord(event)) return event;
-  return t(event, {
-    name,
-    host,
-    slots: happening.slots ?? 0,
-    from: happening.from ?? "",
-    status: happening.status ?? "",
-    component: happening.component ?? "",
-    error: happening.error ?? "",
-    values: happening.values ?? "",
-    given: given.length,
-    taken: taken.length,
-    place: place ? textOf(place) : textOf({ host, port }),
-  });
-}
 
 /** Shows each leader as a bar, from its election to its end or until now. */
 function elections(t: Words, { happenings, picture }: Live): View {

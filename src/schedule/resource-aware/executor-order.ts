@@ -2,6 +2,8 @@
  * Sorts a topology's executors for placing, so that those that exchange tuples come close together. Source: Storm's
  * ExecSorterByConnectionCount and ExecSorterByProximity, 2.8.
  */
+
+import { isSystemId } from "../../topology/index.ts";
 import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
 
 export const ackerId = "__acker";
@@ -37,7 +39,7 @@ interface Vertex {
 function graphOf(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): Vertex[] {
   const vertices = new Map<string, Vertex>();
   for (const { id, executors } of topology.details.components) {
-    if (id.startsWith("__")) continue;
+    if (isSystemId(id)) continue;
     const theirs = waiting.filter(({ component }) => component.id === id);
     const neighbours = { parents: new Set<Vertex>(), children: new Set<Vertex>(), shuffled: new Set<Vertex>() };
     vertices.set(id, { id, executors: executors.length, ...neighbours, waiting: theirs });

@@ -2,7 +2,7 @@
  * Storm's ResourceAwareScheduler. It places topologies by priority, each whole or not at all. A topology that does not fit drives out those
  * of lower priority, the lowest first. Source: its code and Resource_Aware_Scheduler_overview, 2.8.
  */
-import type { Conf } from "../../topology/index.ts";
+import { type Conf, isSystemId } from "../../topology/index.ts";
 import type { Cluster } from "../cluster.ts";
 import { fullyScheduled } from "../outcome.ts";
 import type { PlannedTopology } from "../planned-topology.ts";
@@ -112,8 +112,7 @@ function refuse(
     return `Unsuccessful in scheduling - there is no topology strategy ${strategy} here; leave topology.scheduler.strategy out`;
   }
   if (neighbourhood.nodes.length === 0) return "No available nodes to schedule tasks on!";
-  if (!details.components.some(({ kind, id }) => kind === "spout" && !id.startsWith("__")))
-    return "Cannot find a Spout!";
+  if (!details.components.some(({ kind, id }) => kind === "spout" && !isSystemId(id))) return "Cannot find a Spout!";
   const waiting = cluster.unassigned(topology).length;
   return waiting < statesMax
     ? null

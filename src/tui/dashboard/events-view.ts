@@ -1,11 +1,10 @@
 /** View 9 shows the cluster's events and the commands that were run from here. This code is pure. */
 import { visibleText } from "../../base/index.ts";
 import type { UiHappening } from "../../client/index.ts";
-import { clockText, topologyNameOf } from "../../client/ui-picture.ts";
+import { clockText, happeningText } from "../../client/ui-picture.ts";
 import { type Span, span } from "../cells.ts";
 import { type ClusterModel, placeText } from "./model.ts";
 import { cell, type Row, type View, type Words } from "./view.ts";
-import { type DashboardWord, dashboardWords } from "./words.ts";
 
 /** The events and the commands, newest first. */
 export function eventsView(model: ClusterModel, say: Words): View {
@@ -38,21 +37,9 @@ function oneCell(spans: readonly Span[]): Span[] {
 
 export function happeningSpans(model: ClusterModel, happening: UiHappening, say: Words): Span[] {
   const bad = /-lost$|-ended$|^error$/.test(happening.event);
-  const text = happeningText(model, happening, say);
+  const text = happeningText(happening, say, (host, port) => placeText(model, host, port));
   return [
     span(`${clockText(happening.atMs)}  `, "dim"),
     span(`${bad ? "✗" : "●"} ${visibleText(text)}`, bad ? "bad" : "plain"),
   ];
-}
-
-function happeningText(model: ClusterModel, happening: UiHappening, say: Words): string {
-  const topology = model.picture.topologies.find(({ id }) => id === happening.id)?.name;
-  const { event, host = "", port = null, from = "", status = "", component = "", error = "", given, taken } = happening;
-  const name = happening.name ?? topology ?? topologyNameOf(happening.id ?? "");
-  const place = happening.place ?? { host, port };
-  const where = placeText(model, place.host, place.port);
-  const counts = { given: given?.length ?? 0, taken: taken?.length ?? 0 };
-  return Object.hasOwn(dashboardWords, event)
-    ? say(event as DashboardWord, { name, where, from, status, component, error, ...counts })
-    : event;
 }

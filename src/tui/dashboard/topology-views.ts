@@ -1,6 +1,7 @@
 /** The views of one topology: the graph as text, with the tuples in a second on each stream, and one component. This code is pure. */
 import { visibleText } from "../../base/index.ts";
 import { edgeKey, shortNumber, type UiGraph, type UiTopology } from "../../client/index.ts";
+import { isSystemId } from "../../client/ui-picture.ts";
 import { type Line, type Style, span } from "../cells.ts";
 import { type ClusterModel, countText, markOf, placeText, shortTime } from "./model.ts";
 import { curveLines } from "./sparklines.ts";
@@ -67,7 +68,7 @@ function head(topology: UiTopology, picture: ClusterModel["picture"], say: Words
 
 /** Puts each component after those that it reads from, as far as the graph has no cycle. */
 function inOrder(graph: UiGraph): string[] {
-  const left = new Set(Object.keys(graph).filter((id) => !id.startsWith("__")));
+  const left = new Set(Object.keys(graph).filter((id) => !isSystemId(id)));
   const placed: string[] = [];
   while (left.size > 0) {
     const ready = [...left].filter((id) =>
@@ -97,7 +98,7 @@ function componentRows(
   const isFailing = numbers !== undefined && numbers.lastError !== "";
   const outputs = Object.entries(graph).flatMap(([to, { ":inputs": inputs }]) =>
     inputs
-      .filter((each) => each[":component"] === id && !to.startsWith("__") && !each[":stream"].startsWith("__"))
+      .filter((each) => each[":component"] === id && !isSystemId(to) && !isSystemId(each[":stream"]))
       .map((each) => ({ to, ...each })),
   );
   const executors = counted(numbers?.executors ?? 0, "executors", say);

@@ -1,9 +1,11 @@
 /** All texts of the dashboard. */
 import { stepWords } from "../../../labs/engine/index.ts";
+import { happeningTexts } from "../../client/ui-picture.ts";
 import type { Catalogue } from "../../language/index.ts";
 
 export const dashboardWords = {
   ...stepWords,
+  ...happeningTexts,
   overview: { en: "overview", zh: "总览" },
   topologies: { en: "topologies", zh: "topology" },
   graph: { en: "graph", zh: "结构图" },
@@ -88,22 +90,6 @@ export const dashboardWords = {
   size: { en: "bytes", zh: "字节" },
   time: { en: "time", zh: "时间" },
   what: { en: "what", zh: "内容" },
-  "nimbus-joined": { en: "nimbus {where} joined", zh: "nimbus {where} 加入" },
-  "nimbus-lost": { en: "nimbus {where} is gone", zh: "nimbus {where} 离线" },
-  "leader-elected": { en: "nimbus {where} leads", zh: "nimbus {where} 成为 leader" },
-  "leader-lost": { en: "nimbus {where} leads no more", zh: "nimbus {where} 不再是 leader" },
-  "supervisor-joined": { en: "supervisor {where} joined", zh: "supervisor {where} 加入" },
-  "supervisor-lost": { en: "supervisor {where} is gone", zh: "supervisor {where} 离线" },
-  "topology-submitted": { en: "{name} was submitted", zh: "{name} 已提交" },
-  "topology-status": { en: "{name}: {from} to {status}", zh: "{name}：{from} 变为 {status}" },
-  "topology-removed": { en: "{name} was removed", zh: "{name} 已移除" },
-  "topology-scheduled": {
-    en: "{name} was scheduled; slots given: {given}, taken: {taken}",
-    zh: "{name} 已调度：得到 {given} 个 slot，收回 {taken} 个",
-  },
-  "worker-started": { en: "{name}: the worker {where} started", zh: "{name}：worker {where} 已启动" },
-  "worker-ended": { en: "{name}: the worker {where} ended", zh: "{name}：worker {where} 已结束" },
-  error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
   running: { en: "running", zh: "正在执行" },
   exited: { en: "ended with {code}", zh: "退出码 {code}" },
   confirm: { en: "type {name} to run “{command}”: ", zh: "输入 {name} 以执行“{command}”：" },

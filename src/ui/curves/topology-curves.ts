@@ -3,9 +3,9 @@
  * own clock. So a restarted worker makes no jump, and it does not matter when the daemon looks. This code is pure.
  */
 import type { UiCurves } from "../../client/index.ts";
+import { isSystemId } from "../../client/ui-picture.ts";
 import type { ExecutorSummary } from "../../wire/thrift/index.ts";
 import { type InputNumber, streamNumbers } from "../rest/answers/stream-numbers.ts";
-import { isSystemId } from "../rest/answers/topology-metrics.ts";
 import { allTime } from "../rest/pretty.ts";
 
 /** What an executor has done since its start, or in one second. */

@@ -1,5 +1,6 @@
 /** Makes the answer of `storm-lab/topology/{id}/streams`. The fields are those that Storm's documentation gives for `metrics`. */
 import type { ShapeType, topologyMetricsShape } from "../../../client/ui-api/index.ts";
+import { isSystemId } from "../../../client/ui-picture.ts";
 import {
   type ExecutorSummary,
   heldBack,
@@ -58,11 +59,6 @@ export function topologyMetrics(
 
 export function executorsOf(executors: readonly ExecutorSummary[], component: string): ExecutorSummary[] {
   return executors.filter((each) => each.component_id === component);
-}
-
-/** Works for component ids and stream ids. */
-export function isSystemId(id: string): boolean {
-  return id.startsWith("__");
 }
 
 function asText<T extends { readonly value: number }>(each: T) {

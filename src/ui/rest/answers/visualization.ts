@@ -3,6 +3,7 @@
  * of Storm 2.8.
  */
 import type { ShapeType, visualizationInitShape, visualizationShape } from "../../../client/ui-api/index.ts";
+import { isSystemId } from "../../../client/ui-picture.ts";
 import type {
   ComponentCommon,
   ExecutorSummary,
@@ -10,7 +11,7 @@ import type {
   TopologyInfo,
   TopologyPageInfo,
 } from "../../../wire/thrift/index.ts";
-import { executorsOf, isSystemId } from "./topology-metrics.ts";
+import { executorsOf } from "./topology-metrics.ts";
 
 export interface Drawn {
   readonly info: TopologyInfo;
