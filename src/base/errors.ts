@@ -114,6 +114,12 @@ export function messageOf(thrown: unknown): string {
   return typeof thrown === "object" && thrown !== null ? inspect(thrown, { breakLength: Infinity }) : String(thrown);
 }
 
+/** Returns the whole error as one line of a log: `SL-CODE what. Why: why. Try: hint`. */
+export function errorLine({ code, message, why, hint }: StormLabError): string {
+  const ended = (text: string) => (text.endsWith(".") ? text : `${text}.`);
+  return `${code} ${ended(message)} Why: ${ended(why)} Try: ${hint}`;
+}
+
 function inEnglish(words: string | Text): string {
   return typeof words === "string" ? words : words.en;
 }

@@ -10,6 +10,7 @@ export {
   type ExitCode,
   type Explanation,
   errorFromData,
+  errorLine,
   errorToData,
   exitCodes,
   isStormLabError,

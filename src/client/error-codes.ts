@@ -51,9 +51,9 @@ export const clientErrorCodes: ErrorCodes = {
     },
   },
   "SL-UI-ABORTED": {
-    meaning: "The caller cancelled its request to the ui daemon.",
-    hint: "Ask again.",
-    zh: { meaning: "调用方取消了对 UI 的请求。", hint: "重新发送请求。" },
+    meaning: "A command was stopped before the UI answered its request.",
+    hint: "Run the same command again.",
+    zh: { meaning: "UI 还没有回答请求，命令就被中止了。", hint: "再运行一次同样的命令。" },
   },
   "SL-BLOB-CUT": {
     meaning: "The length of a downloaded blob differs from the length that nimbus reported.",

@@ -225,9 +225,9 @@ function messageIn(text: string): string | null {
 function aborted(target: string): StormLabError {
   return new StormLabError({
     code: "SL-UI-ABORTED",
-    what: `the request ${target} was cancelled`,
-    why: "the caller does not need the answer any more",
-    hint: "ask again",
+    what: `the request ${target} was cancelled before the UI answered`,
+    why: "somebody pressed Ctrl-C, or the command was ending",
+    hint: "run the same command again",
     exitCode: exitCodes.interrupted,
   });
 }

@@ -1,6 +1,6 @@
 /** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
 import { dirname } from "node:path";
-import { exitCodes, type Runtime, realRuntime, StormLabError } from "../base/index.ts";
+import { errorLine, exitCodes, type Runtime, realRuntime, StormLabError } from "../base/index.ts";
 import { ownRunBegan } from "../code/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import type { TopologyReport } from "../worker/index.ts";
@@ -45,8 +45,7 @@ export class LocalCluster implements AsyncDisposable {
 
   constructor(options: LocalClusterOptions = {}) {
     this.runtime = options.runtime ?? realRuntime({ name: "local", self: { command: [] } });
-    this.onError =
-      options.onError ?? ((error) => this.runtime.log.error(`${error.code} ${error.message}; ${error.why}`));
+    this.onError = options.onError ?? ((error) => this.runtime.log.error(errorLine(error)));
   }
 
   /**

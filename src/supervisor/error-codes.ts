@@ -9,10 +9,10 @@ export const supervisorErrorCodes: ErrorCodes = {
   },
   "SL-SUPERVISOR-ID": {
     meaning: "Two supervisors have one id: a local folder was copied, or is shared.",
-    hint: "Give one of them a folder of its own: storm.local.dir in its storm.yaml.",
+    hint: "Give one of them a new, empty folder: set storm.local.dir in its storm.yaml.",
     zh: {
       meaning: "两个 supervisor 的 id 相同：本地文件夹被复制过，或被共用。",
-      hint: "让其中一个使用自己的文件夹：在它的 storm.yaml 里设置 storm.local.dir。",
+      hint: "让其中一个使用新的空文件夹：在它的 storm.yaml 里设置 storm.local.dir。",
     },
   },
 };

@@ -286,8 +286,8 @@ class SupervisorDaemon implements RunningDaemon {
     throw new StormLabError({
       code: "SL-SUPERVISOR-ID",
       what: `this supervisor has the same id, ${this.#id}, as the supervisor at ${other.hostname}:${other.server_port}`,
-      why: `${this.#settings.localDir} was copied from there, or is shared with it`,
-      hint: "give this node its own folder: storm.local.dir in its storm.yaml",
+      why: `the id is kept in ${this.#settings.localDir}, which was copied from that supervisor or is shared with it`,
+      hint: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
       exitCode: exitCodes.conflict,
     });
   }

@@ -6,7 +6,7 @@ export function foreignFrame(sender: number): StormLabError {
     code: "SL-TRANSPORT-FOREIGN",
     what: `Worker ${sender} of another topology sends tuples to this worker; they are refused.`,
     why: "That topology used this port before, and its workers do not know the new assignment yet.",
-    hint: "This stops when they read the new assignment. If it does not stop, check whether two clusters share a port.",
+    hint: "Wait a minute. If it goes on, two clusters may share a port. This lists them: storm-lab clusters",
   });
 }
 

@@ -5,7 +5,7 @@ import { StormLabError } from "../../base/index.ts";
 export function tupleFrameFault(detail: string): StormLabError {
   return new StormLabError({
     code: "SL-TUPLE-FRAME",
-    what: `A frame from another worker cannot be read: ${detail}.`,
+    what: `This worker refused a message on its port: ${detail}.`,
     why: "Another program, or a worker of another version, sends to this worker's port.",
     hint: "Run the same version of storm-lab on every node, and let only workers reach the worker ports.",
   });

@@ -2,7 +2,7 @@
  * Runs the executors of a slot: connects them to the workers of the other slots, opens them when all of those are there, reports their
  * counters, and closes them.
  */
-import { listenHost, messageOf, type Runtime } from "../../base/index.ts";
+import { errorLine, listenHost, messageOf, type Runtime } from "../../base/index.ts";
 import type { LoadedCode } from "../../code/index.ts";
 import { type StormConf, transactionalPlace } from "../../conf/index.ts";
 import { type ComponentFailure, planTopology, type TopologyPlan, tracingOf } from "../../executor/index.ts";
@@ -116,7 +116,7 @@ export class AssignedWorker {
       listener: {
         failed: (failure) => options.failed(failure),
         reported: (failure) => void this.#report(failure),
-        problem: (error) => runtime.log.warn(`${error.message}: ${error.why}`),
+        problem: (error) => runtime.log.warn(errorLine(error)),
         appeared: () => this.#wake(),
       },
       threads: threadOptions(options, topologyConf),

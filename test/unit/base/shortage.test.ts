@@ -29,6 +29,6 @@ it("a process without a file left says so once, and takes nobody for dead", {
   assert.equal(told.length, 1);
   assert.match(
     told[0] ?? "",
-    /^SL-OPEN-FILES this process has reached its limit of open files and connections: .*ulimit -n/,
+    /^SL-OPEN-FILES this process has reached its limit of open files and connections\. Why: .*ulimit -n.*\. Try: raise/,
   );
 });

@@ -1,4 +1,5 @@
 /** Logs that this process has run out of disk or of open files: once an hour, however many calls fail. */
+import { errorLine } from "../../errors.ts";
 import { shortageOf } from "../../shortage.ts";
 import type { Log } from "../runtime.ts";
 import { realClock } from "./time.ts";
@@ -20,6 +21,6 @@ export function noteError<E extends Error>(error: E): E {
   const lastMs = toldMs.get(shortage.code);
   if (lastMs !== undefined && nowMs - lastMs < againMs) return error;
   toldMs.set(shortage.code, nowMs);
-  log?.error(`${shortage.code} ${shortage.message}: ${shortage.why}. ${shortage.hint}`);
+  log?.error(errorLine(shortage));
   return error;
 }
