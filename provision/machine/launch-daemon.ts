@@ -44,12 +44,19 @@ export async function launchDaemon(
   const identity = runtime.processes.identity(child.pid) ?? "ended";
   let ended = false;
   child.exited.then(() => (ended = true)).catch(() => {});
-  while (!ended && (await readPidFile(runtime, id, pidFile))?.pid !== child.pid)
+  const deadlineMs = runtime.clock.monotonicMs() + pidFileWaitMs;
+  while (
+    !ended &&
+    runtime.clock.monotonicMs() < deadlineMs &&
+    (await readPidFile(runtime, id, pidFile))?.pid !== child.pid
+  )
     await pause(runtime.timers, pidFilePollMs);
   return { id, pid: child.pid, identity, pidFile, outputFile, child };
 }
 
 const pidFilePollMs = 10;
+/** A daemon may be frozen before it writes the file. Then the caller goes on, and finds that the daemon does not serve. */
+const pidFileWaitMs = 60_000;
 
 /** Returns why nobody can listen there now. Null: the port is free. */
 export async function portProblem({ net }: Runtime, host: string, port: number): Promise<NetError | null> {
