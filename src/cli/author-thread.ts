@@ -1,6 +1,6 @@
 /** Prepares a thread that tries a user's code once. The first thread sends one message, gets an answer, and ends the thread. */
 import { once } from "node:events";
-import { parentPort, threadName } from "node:worker_threads";
+import { parentPort, workerData } from "node:worker_threads";
 import { must, ownCommand, realRuntime, startLoopWatchdog } from "../base/index.ts";
 import { authorFrames, resolvePackageToThisProgram } from "../code/index.ts";
 import { catchPrints } from "./author-output.ts";
@@ -23,7 +23,7 @@ export async function firstMessage<Message>(): Promise<Message> {
 
 /** Call it once, before the user's code is loaded. `renewTime` gives the code its whole time again. */
 export function guardThread({ cpuSecsMax, printed, threw, hangs }: Guard) {
-  const runtime = realRuntime({ name: String(threadName), self: { command: ownCommand() } });
+  const runtime = realRuntime({ name: String(workerData.name), self: { command: ownCommand() } });
   let before = process.threadCpuUsage();
   Error.stackTraceLimit = 50;
   catchPrints(process, (_stream, line) => printed(line));

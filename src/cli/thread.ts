@@ -1,6 +1,7 @@
 /** Every further thread begins here, and loads only its own role. */
-import { threadName } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
 
-if (threadName === "checker") await import("./checker-thread.ts");
-else if (threadName === "scheduler") await import("./scheduler-thread.ts");
+const { name } = workerData as { readonly name: string };
+if (name === "checker") await import("./checker-thread.ts");
+else if (name === "scheduler") await import("./scheduler-thread.ts");
 else await import("./worker-thread.ts");

@@ -4,15 +4,17 @@
  */
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { delimiter } from "node:path";
+import { delimiter, join } from "node:path";
 import { describe, it } from "node:test";
 import {
+  outputOf,
   type RunningProcess,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
   temporaryDirectory,
 } from "../kit/index.ts";
+import { topologyFile } from "./local-runs.ts";
 
 const installTimeoutMs = 540_000;
 const skip =
@@ -38,6 +40,19 @@ describe("a fresh clone", { skip }, () => {
     });
     await command.assertExit(0, installTimeoutMs);
     assert.match(command.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v(2[4-9]|[3-9]\d)\./);
+  });
+});
+
+describe("Node 24.0, the oldest that runs the program itself", { skip }, () => {
+  it("runs a topology on several threads", async () => {
+    await using dir = await temporaryDirectory();
+    const run = (program: string, ...args: string[]) =>
+      outputOf(startProcess(program, args, { cwd: dir.path }), installTimeoutMs);
+    const archive = await run("npm", "pack", "--silent", `node-linux-${process.arch}@24.0.0`);
+    await run("tar", "xzf", archive.trim(), "package/bin/node");
+    const file = await topologyFile(dir, { conf: '{ "storm-lab.worker.threads": 3 }' });
+    const launcher = join(repositoryRoot, "bin", "storm-lab.mjs");
+    assert.match(await run(dir.join("package/bin/node"), launcher, "local", file, "--output", "json"), /"acked":5/);
   });
 });
 

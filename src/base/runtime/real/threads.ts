@@ -31,7 +31,12 @@ export function threadChannel(): ParentChannel | null {
 
 function start({ name, heapMbMax }: ThreadOptions): Thread {
   const pulse = newPulse();
-  const worker = startProgram({ name, workerData: { pulse }, resourceLimits: { maxOldGenerationSizeMb: heapMbMax } });
+  // A thread reads its name from its data: Node has `threadName` only from 24.6 on.
+  const worker = startProgram({
+    name,
+    workerData: { name, pulse },
+    resourceLimits: { maxOldGenerationSizeMb: heapMbMax },
+  });
   const unwatch = watchThread(worker.threadId, pulse);
   const { promise: exited, resolve } = Promise.withResolvers<ThreadEnd>();
   let failure: NodeJS.ErrnoException | null = null;
