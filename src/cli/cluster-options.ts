@@ -10,7 +10,11 @@ const placeKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
 const command = /storm-lab( [a-z][\w-]*)( [a-z][\w-]*)?(?:(?! {3}|[;，；：]|storm-lab).)*/g;
 
 /** `options` are those of the command that was typed. A command in the text that has such options already stays as it is. */
-export function withSamePlace(text: string, options: CommandInput["options"], table: readonly CommandSpec[]): string {
+export function withClusterOptions(
+  text: string,
+  options: CommandInput["options"],
+  table: readonly CommandSpec[],
+): string {
   const given = places.flatMap((name) =>
     [options[name] ?? []]
       .flat()

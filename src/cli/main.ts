@@ -1,6 +1,6 @@
 /** The process `storm-lab`. It reads the command line, runs one command, and ends with its exit code. */
 import { exitCodes, ownCommand, type RealRuntimeOptions, type Runtime, realRuntime } from "../base/index.ts";
-import { withSamePlace } from "./cluster-options.ts";
+import { withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, CommandInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
 import { commandSay, warn } from "./commands/texts.ts";
@@ -68,7 +68,7 @@ function showError(error: unknown): number {
 }
 
 function hint(text: string, cluster?: string): string {
-  const commands = withSamePlace(text, cluster === undefined ? given : { cluster }, commandTable);
+  const commands = withClusterOptions(text, cluster === undefined ? given : { cluster }, commandTable);
   // A user who starts storm-lab by npx has no command storm-lab.
   if (process.env.npm_command !== "exec") return commands;
   const names = ["help", ...commandTable.map(({ name }) => name)].join("|");

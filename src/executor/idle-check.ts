@@ -3,7 +3,7 @@ import type { Acks } from "./acks.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
 import { depths, type TopologyPlan } from "./plan.ts";
 
-export interface StillnessOptions {
+export interface IdleCheckOptions {
   readonly plan: TopologyPlan;
   readonly acks: Acks;
   readonly spouts: readonly SpoutExecutor[];
@@ -11,11 +11,11 @@ export interface StillnessOptions {
   readonly systemBolts: readonly BoltExecutor[];
 }
 
-export class Stillness {
-  readonly #options: StillnessOptions;
+export class IdleCheck {
+  readonly #options: IdleCheckOptions;
   #depthOf: ReadonlyMap<string, number> | null = null;
 
-  constructor(options: StillnessOptions) {
+  constructor(options: IdleCheckOptions) {
     this.#options = options;
   }
 

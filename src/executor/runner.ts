@@ -10,7 +10,7 @@ import { EdgeIds } from "./edge-ids.ts";
 import type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
 import { EventLogger } from "./event-logger.ts";
 import { BoltExecutor, type Executor, SpoutExecutor } from "./executor.ts";
-import { Stillness } from "./idle-check.ts";
+import { IdleCheck } from "./idle-check.ts";
 import { Loads } from "./loads.ts";
 import { Loop } from "./loop.ts";
 import { boltMetrics, spoutMetrics, type TaskMetrics } from "./metrics.ts";
@@ -54,7 +54,7 @@ export interface RunnerOptions {
 const queueTuplesMax = 2048;
 
 export class TaskRunner {
-  readonly stillness: Stillness;
+  readonly idleCheck: IdleCheck;
   private readonly options: RunnerOptions;
   readonly loop: Loop;
   private readonly turns: Turns;
@@ -105,7 +105,7 @@ export class TaskRunner {
       keepsStepsShort: options.threadTasks !== undefined,
     });
     this.loads = new Loads({ runtime, turns: this.turns, calls: this.calls, held: this.held, remote, executorOf });
-    this.stillness = new Stillness({ plan, acks, spouts, bolts, systemBolts });
+    this.idleCheck = new IdleCheck({ plan, acks, spouts, bolts, systemBolts });
     this.environment = {
       log: runtime.log,
       random: runtime.random,

@@ -1,7 +1,7 @@
 /** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
 import { dirname } from "node:path";
 import { errorLine, exitCodes, type Runtime, realRuntime, StormLabError } from "../base/index.ts";
-import { ownRunBegan } from "../code/index.ts";
+import { localRunBegan } from "../code/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import type { TopologyReport } from "../worker/index.ts";
 import { completeWithin } from "./deadline.ts";
@@ -69,7 +69,7 @@ export class LocalCluster implements AsyncDisposable {
     });
     started.completed.catch((error: StormLabError) => this.onError(error));
     this.running.set(name, started);
-    this.overs.set(name, ownRunBegan());
+    this.overs.set(name, localRunBegan());
     return {
       name,
       waitForCompletion: (deadlineMs) => this.waitForCompletion(name, deadlineMs),

@@ -215,7 +215,7 @@ export class Worker {
 
   /** Tells the components at this depth that no further tuples will come. */
   letGo(depth: number): void {
-    this.runner.stillness.letGo(depth);
+    this.runner.idleCheck.letGo(depth);
     this.threads?.pool?.tellAll({ type: "let-go", depth });
   }
 
@@ -289,7 +289,7 @@ export class Worker {
   }
 
   private progressNow(): LocalProgress {
-    const { quiet, resting, keptAt } = this.runner.stillness;
+    const { quiet, resting, keptAt } = this.runner.idleCheck;
     const stats = this.endpoint?.stats();
     const own = { quiet, resting, keptAt, sent: stats?.tuplesSent ?? 0, received: stats?.tuplesReceived ?? 0 };
     return this.threads?.progressWith(own) ?? own;

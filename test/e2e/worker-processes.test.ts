@@ -20,12 +20,12 @@ const chunkBytes = 307_200;
 /** Submits like `storm-lab submit`. */
 async function submit(port: number, name: string): Promise<void> {
   const runtime = realRuntime({ name: "submit", self: { command: [] } });
-  const seat = { path: file, args: [], workingDirectory: repositoryRoot };
+  const given = { path: file, args: [], workingDirectory: repositoryRoot };
   const receive = () => Promise.resolve();
-  const { build, imports } = await openModule({ runtime, seat, receive, enough: new Promise(() => {}) });
+  const { build, imports } = await openModule({ runtime, given, receive, enough: new Promise(() => {}) });
   assert.ok(build !== null);
-  const { topology, conf, name: packedAs } = await defineTopology(seat, build);
-  const { archive, entry } = await packCode({ runtime, seat, imports, build: "function", name: packedAs });
+  const { topology, conf, name: packedAs } = await defineTopology(given, build);
+  const { archive, entry } = await packCode({ runtime, given, imports, build: "function", name: packedAs });
   await using client = await connectThrift({ runtime, host: "127.0.0.1", port, service: Nimbus });
   const uploadedJarLocation = await client.calls.beginFileUpload();
   for (let at = 0; at < archive.length; at += chunkBytes)

@@ -13,11 +13,11 @@ const restShareMax = 0.05;
 /** The minimum growth since the last time. Less is not worth the work. */
 const growthBytesMin = 8 * 1024 * 1024;
 
-/** `giveBack` makes V8 release what it does not need. */
-export function giveBackAtRest({ processes, timers }: Runtime, giveBack: () => void): Timer {
+/** `releaseMemory` makes V8 release what it does not need. */
+export function releaseMemoryWhenIdle({ processes, timers }: Runtime, releaseMemory: () => void): Timer {
   const { pid } = processes;
   const held = () => processes.residentBytes(pid) ?? 0;
-  giveBack();
+  releaseMemory();
   let kept = held();
   let cpuMs = processes.cpuMs(pid);
   return timers.every(lookMs, () => {
@@ -25,7 +25,7 @@ export function giveBackAtRest({ processes, timers }: Runtime, giveBack: () => v
     cpuMs = processes.cpuMs(pid);
     if (before === null || cpuMs === null || cpuMs - before > restShareMax * lookMs) return;
     if (held() < kept + growthBytesMin) return;
-    giveBack();
+    releaseMemory();
     kept = held();
   });
 }

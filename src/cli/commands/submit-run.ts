@@ -3,7 +3,6 @@ import { resolve } from "node:path";
 import { exitCodes, type Runtime } from "../../base/index.ts";
 import { engineOf, NimbusClient, uploadFile } from "../../client/index.ts";
 import {
-  type AuthorSeat,
   checkForApacheStorm,
   checkModuleFile,
   defineTopology,
@@ -11,6 +10,7 @@ import {
   openModule,
   type PackedCode,
   packCode,
+  type SubmissionArguments,
   submissionVariable,
   topologyToThrift,
 } from "../../code/index.ts";
@@ -73,20 +73,20 @@ export async function runSubmit(context: CommandContext, input: CommandInput): P
 export async function submitFile(doing: Submitting, path: string, args: readonly string[]): Promise<Submitted[]> {
   const { runtime } = doing;
   await checkModuleFile(runtime, path);
-  const seat: AuthorSeat = { path, args, workingDirectory: process.cwd() };
+  const given: SubmissionArguments = { path, args, workingDirectory: process.cwd() };
   const submitted: Submitted[] = [];
   const only = Number(process.env[submissionVariable] ?? 0);
   const enough = Promise.withResolvers<void>();
   let received = 0;
   const { build, imports } = await openModule({
     runtime,
-    seat,
+    given,
     // The user's program continues after its submit, as with Storm. A worker runs the program again only up to the submit that it needs.
     enough: enough.promise,
     receive: async (submission, record) => {
       received++;
       if (received < only) return;
-      const packed = await packCode({ runtime, seat, imports: record, build: "program", name: submission.name });
+      const packed = await packCode({ runtime, given, imports: record, build: "program", name: submission.name });
       submitted.push(await submit(doing, submission, packed));
       if (only === 0) return;
       enough.resolve();
@@ -95,8 +95,8 @@ export async function submitFile(doing: Submitting, path: string, args: readonly
   });
   try {
     if (build !== null) {
-      const { name, conf: own = null, topology } = await defineTopology(seat, build);
-      const packed = await packCode({ runtime, seat, imports, build: "function", name });
+      const { name, conf: own = null, topology } = await defineTopology(given, build);
+      const packed = await packCode({ runtime, given, imports, build: "function", name });
       submitted.push(await submit(doing, { name, conf: own, topology }, packed));
     }
   } finally {

@@ -4,7 +4,7 @@ import { exitCodes, interruption, openRotatingFile, type RotatingFile, startLoop
 import { catchPrints } from "../author-output.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { wholeNumber } from "./option-values.ts";
-import { giveBackAtRest } from "./release-memory.ts";
+import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { confOptions, readConf } from "./storm-conf.ts";
 
 export const workerCommand: CommandSpec = {
@@ -59,8 +59,8 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
     runtime.log.error(`Halting process: Worker died: ${authorExit(exitCode).message}`);
     return exitCode;
   });
-  const giveBack = () => void globalThis.gc?.({ type: "major", flavor: "last-resort" });
-  void worker.loaded.then(() => giveBackAtRest(runtime, giveBack));
+  const releaseMemory = () => void globalThis.gc?.({ type: "major", flavor: "last-resort" });
+  void worker.loaded.then(() => releaseMemoryWhenIdle(runtime, releaseMemory));
   try {
     await Promise.race([worker.ended, interruption(context.interrupted)]);
     return exitCodes.done;

@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import type { Runtime } from "../../base/index.ts";
 import { reservedFile } from "../errors/code-errors.ts";
-import type { AuthorSeat } from "../load/submission-arguments.ts";
+import type { SubmissionArguments } from "../load/submission-arguments.ts";
 import { collectCode, sourceName } from "./code-files.ts";
 import type { ImportRecord } from "./import-record.ts";
 import {
@@ -19,7 +19,7 @@ import { collectResources } from "./resource-files.ts";
 
 export interface PackOptions extends Pick<Manifest, "build" | "name"> {
   readonly runtime: Runtime;
-  readonly seat: AuthorSeat;
+  readonly given: SubmissionArguments;
   readonly imports: ImportRecord;
 }
 
@@ -33,21 +33,21 @@ export interface PackedCode {
 }
 
 /** The folder `resources` beside the module is included. Throws SL-CODE-TOO-LARGE and SL-CODE-RESERVED. */
-export async function packCode({ runtime, seat, imports, build, name }: PackOptions): Promise<PackedCode> {
+export async function packCode({ runtime, given, imports, build, name }: PackOptions): Promise<PackedCode> {
   const [code, resources, { zip }] = await Promise.all([
     collectCode(runtime, imports),
-    collectResources(runtime, seat.path),
+    collectResources(runtime, given.path),
     import("./zip.ts"),
   ]);
   for (const path of resources.keys())
     if (path === manifestFile || path.split("/")[0] === codeFolder)
-      throw reservedFile(join(dirname(seat.path), resourcesFolder, path));
+      throw reservedFile(join(dirname(given.path), resourcesFolder, path));
   const files = new Map([
     ...resources,
     ...[...code.files].map(([path, bytes]) => [inCodeFolder(path), bytes] as const),
   ]);
   const entry = inCodeFolder(code.entry);
-  const { args, workingDirectory } = seat;
+  const { args, workingDirectory } = given;
   const checksums = Object.fromEntries([...files].map(([path, bytes]) => [path, checksum(bytes)]));
   const manifest: Manifest = {
     version: formVersion,

@@ -6,15 +6,15 @@ import { exitCodes, isStormLabError, type Runtime, StormLabError, shellWord, wit
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
 import { receiveSubmissions, type Submission } from "../submit/hand-over.ts";
-import { ownRunsBegun, untilOwnRun, untilOwnRunsOver } from "../submit/runs-local-cluster.ts";
+import { hasLocalRun, untilLocalRun, untilLocalRunsOver } from "../submit/runs-local-cluster.ts";
 import { importModule, loadError, type ModuleExports } from "./module-file.ts";
 import { resolvePackageToThisProgram } from "./program-package.ts";
-import { type AuthorSeat, inSeat, isPromise, takeSeat } from "./submission-arguments.ts";
+import { isPromise, type SubmissionArguments, useArguments, withArguments } from "./submission-arguments.ts";
 import { isYaml, openYaml } from "./yaml-topology.ts";
 
 export interface OpenOptions {
   readonly runtime: Runtime;
-  readonly seat: AuthorSeat;
+  readonly given: SubmissionArguments;
   /** Gets every topology that the module submits, now or later in this process. */
   readonly receive: (submission: Submission, imports: ImportRecord) => Promise<void>;
   /** Settles when no further submission is needed. The program may then stand still in the middle. */
@@ -34,10 +34,10 @@ const submissionMs = 30_000;
  * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, SL-PROGRAM-RAN-ITSELF, and errors that the code has
  * caused.
  */
-export async function openModule({ runtime, seat, receive, enough }: OpenOptions): Promise<AuthorModule> {
+export async function openModule({ runtime, given, receive, enough }: OpenOptions): Promise<AuthorModule> {
   resolvePackageToThisProgram();
-  const imports = new ImportRecord(seat.path);
-  if (isYaml(seat.path)) return { build: await openYaml(runtime, seat, imports), imports };
+  const imports = new ImportRecord(given.path);
+  if (isYaml(given.path)) return { build: await openYaml(runtime, given, imports), imports };
   const { promise: submitted, resolve: tell } = Promise.withResolvers<void>();
   let submissions = 0;
   receiveSubmissions((submission) => {
@@ -45,25 +45,25 @@ export async function openModule({ runtime, seat, receive, enough }: OpenOptions
     tell();
     return receive(submission, imports);
   });
-  const leave = takeSeat(seat);
+  const leave = useArguments(given);
   try {
-    const evaluated = importModule(runtime, seat.path, imports.files);
+    const evaluated = importModule(runtime, given.path, imports.files);
     // Errors after the program was stopped do not matter.
     evaluated.catch(() => {});
     const module = await Promise.race([evaluated, enough.then(() => null)]);
     if (module === null || submissions > 0) return { build: null, imports };
     const isProgram =
-      typeof module.default !== "function" && (ownRunsBegun() || (await speaksOfRunning(runtime, imports)));
+      typeof module.default !== "function" && (hasLocalRun() || (await speaksOfRunning(runtime, imports)));
     if (isProgram) {
-      await within(runtime.timers, submissionMs, Promise.race([submitted, untilOwnRun()]), () => {
-        throw silentProgram(seat.path);
+      await within(runtime.timers, submissionMs, Promise.race([submitted, untilLocalRun()]), () => {
+        throw silentProgram(given.path);
       });
       // A program may run its own LocalClusters as long as it likes, and submit afterwards.
-      if (submissions === 0) await Promise.race([submitted, untilOwnRunsOver()]);
-      if (submissions === 0) throw ranItself(seat.path);
+      if (submissions === 0) await Promise.race([submitted, untilLocalRunsOver()]);
+      if (submissions === 0) throw ranItself(given.path);
       return { build: null, imports };
     }
-    return { build: topologyFunction(seat.path, module), imports };
+    return { build: topologyFunction(given.path, module), imports };
   } finally {
     leave();
   }
@@ -71,21 +71,21 @@ export async function openModule({ runtime, seat, receive, enough }: OpenOptions
 
 /** Calls the author's function, which may be asynchronous. Throws SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT and the builder's errors. */
 export function defineTopology(
-  seat: AuthorSeat,
+  given: SubmissionArguments,
   build: TopologyFunction,
 ): TopologyDefinition | Promise<TopologyDefinition> {
   const failed = (thrown: unknown): never => {
     if (isStormLabError(thrown)) throw thrown;
-    throw loadError(seat.path, thrown, "threw while it made its topology");
+    throw loadError(given.path, thrown, "threw while it made its topology");
   };
   let definition: TopologyDefinition | Promise<TopologyDefinition>;
   try {
-    definition = inSeat(seat, () => build(seat.args));
+    definition = withArguments(given, () => build(given.args));
   } catch (thrown) {
     return failed(thrown);
   }
-  if (isPromise(definition)) return definition.then((made) => checked(seat.path, made), failed);
-  return checked(seat.path, definition);
+  if (isPromise(definition)) return definition.then((made) => checked(given.path, made), failed);
+  return checked(given.path, definition);
 }
 
 function checked(path: string, definition: TopologyDefinition): TopologyDefinition {

@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import type { RecordedImport } from "../archive/import-record.ts";
 
 /** `imports`: with paths from `resources`. It lasts as long as the process. */
-export function followDetours(resources: string, imports: readonly RecordedImport[]): void {
+export function redirectImports(resources: string, imports: readonly RecordedImport[]): void {
   const targets = new Map<string, string>();
   for (const { from, to, specifier, require } of imports) {
     const file = realUrl(join(resources, from));

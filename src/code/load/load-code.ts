@@ -9,7 +9,7 @@ import { authorsWords } from "../errors/author-paths.ts";
 import { archiveRefused, codeDiffers } from "../errors/code-errors.ts";
 import { topologyFromThrift } from "../thrift/from-thrift.ts";
 import { differenceBetween } from "./code-difference.ts";
-import { followDetours } from "./import-redirects.ts";
+import { redirectImports } from "./import-redirects.ts";
 import { topologyOf } from "./load-topology.ts";
 
 export interface LoadedCode {
@@ -49,11 +49,11 @@ export async function loadUnpacked(
 ): Promise<LoadedCode> {
   const path = join(resources, manifest.entry);
   const words = authorsWords(path, join(resources, codeFolder), manifest.root);
-  if (manifest.imports.length > 0) followDetours(resources, manifest.imports);
+  if (manifest.imports.length > 0) redirectImports(resources, manifest.imports);
   try {
     const { args, workingDirectory, resolved: isResolved = false } = manifest;
-    const seat = { path, args, workingDirectory, isResolved };
-    const { topology: made, files } = await topologyOf(runtime, seat, manifest.name);
+    const given = { path, args, workingDirectory, isResolved };
+    const { topology: made, files } = await topologyOf(runtime, given, manifest.name);
     return { topology: ready(made, path), codeDirectory: dirname(path), files, inAuthorsWords: words };
   } catch (thrown) {
     throw isStormLabError(thrown) ? errorFromData(inWords(errorToData(thrown), words)) : thrown;

@@ -13,7 +13,7 @@ import {
 import type { Submission } from "../submit/hand-over.ts";
 import { defineTopology, openModule } from "./author-module.ts";
 import { checkModuleFile } from "./module-file.ts";
-import { type AuthorSeat, isPromise } from "./submission-arguments.ts";
+import { isPromise, type SubmissionArguments } from "./submission-arguments.ts";
 
 export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;
 
@@ -24,8 +24,8 @@ export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;
 export async function loadTopology(runtime: Runtime, file: string, args: readonly string[]) {
   const path = resolve(file);
   await checkModuleFile(runtime, path);
-  const seat = { path, args, workingDirectory: process.cwd() };
-  const { name, conf, topology, files } = await topologyOf(runtime, seat);
+  const given = { path, args, workingDirectory: process.cwd() };
+  const { name, conf, topology, files } = await topologyOf(runtime, given);
   const plain = toConf(conf);
   validateTopologyName(name);
   validateConf(plain, "the topology's conf");
@@ -42,13 +42,13 @@ export async function loadTopology(runtime: Runtime, file: string, args: readonl
 /** When a program submits several topologies, returns the one with that name, or the first. `files`: the modules that it has imported. */
 export async function topologyOf(
   runtime: Runtime,
-  seat: AuthorSeat,
+  given: SubmissionArguments,
   wanted?: string,
 ): Promise<TopologyDefinition & { readonly files: readonly string[] }> {
   const { promise: captured, resolve: capture } = Promise.withResolvers<Submission>();
   const { build, imports } = await openModule({
     runtime,
-    seat,
+    given,
     enough: captured,
     receive: (submission) => {
       if (wanted !== undefined && submission.name !== wanted) return Promise.resolve();
@@ -63,25 +63,27 @@ export async function topologyOf(
     const { name, conf, topology } = await captured;
     return { name, conf: conf ?? {}, topology, files };
   }
-  const pending = defineTopology(seat, build);
+  const pending = defineTopology(given, build);
   const first = await pending;
-  const topology = isPromise(pending) ? await builtAhead(seat, build, first) : rebuiltNow(seat, build, first.topology);
+  const topology = isPromise(pending)
+    ? await builtAhead(given, build, first)
+    : rebuiltNow(given, build, first.topology);
   return { ...first, topology, files };
 }
 
-function rebuiltNow(seat: AuthorSeat, build: TopologyFunction, first: StormTopology): StormTopology {
-  return rebuiltPerTask(first, () => (defineTopology(seat, build) as TopologyDefinition).topology);
+function rebuiltNow(given: SubmissionArguments, build: TopologyFunction, first: StormTopology): StormTopology {
+  return rebuiltPerTask(first, () => (defineTopology(given, build) as TopologyDefinition).topology);
 }
 
 /** The author's function may be asynchronous, but making a component is not. So one topology for each task is built in advance. */
 async function builtAhead(
-  seat: AuthorSeat,
+  given: SubmissionArguments,
   build: TopologyFunction,
   first: TopologyDefinition,
 ): Promise<StormTopology> {
   const wanted = componentUses(first);
   const spare: StormTopology[] = [];
-  for (let made = 0; made < wanted; made++) spare.push((await defineTopology(seat, build)).topology);
+  for (let made = 0; made < wanted; made++) spare.push((await defineTopology(given, build)).topology);
   return rebuiltPerTask(first.topology, () => must(spare.pop(), "a build of the topology for each task"));
 }
 

@@ -3,7 +3,7 @@
  * worker's own, a relative path in the arguments would name another file.
  */
 
-export interface AuthorSeat {
+export interface SubmissionArguments {
   /** The module's path, which `process.argv` shows as the running program. */
   readonly path: string;
   readonly args: readonly string[];
@@ -13,12 +13,12 @@ export interface AuthorSeat {
   readonly isResolved?: boolean;
 }
 
-/** Seats that overlap are equal, since a process loads only one topology. */
+/** Calls that overlap have the same arguments, since a process loads only one topology. */
 let taken = 0;
 let leaveLast: (() => void) | null = null;
 
-/** Takes the seat until the returned function is called, which is idempotent. */
-export function takeSeat({ path, args, workingDirectory }: AuthorSeat): () => void {
+/** Gives the process these arguments until the returned function is called, which is idempotent. */
+export function useArguments({ path, args, workingDirectory }: SubmissionArguments): () => void {
   if (taken++ === 0) {
     const { argv, cwd } = process;
     process.argv = [process.execPath, path, ...args];
@@ -36,9 +36,9 @@ export function takeSeat({ path, args, workingDirectory }: AuthorSeat): () => vo
   };
 }
 
-/** Takes the seat while `work` runs, and until its promise settles. */
-export function inSeat<T>(seat: AuthorSeat, work: () => T | Promise<T>): T | Promise<T> {
-  const leave = takeSeat(seat);
+/** Gives the process these arguments while `work` runs, and until its promise settles. */
+export function withArguments<T>(given: SubmissionArguments, work: () => T | Promise<T>): T | Promise<T> {
+  const leave = useArguments(given);
   let answer: T | Promise<T>;
   try {
     answer = work();

@@ -3,7 +3,7 @@ import type { Runtime } from "../../base/index.ts";
 import type { TopologyFunction } from "../../topology/index.ts";
 import type { ImportRecord } from "../archive/import-record.ts";
 import { importModule, type ModuleExports } from "./module-file.ts";
-import { type AuthorSeat, takeSeat } from "./submission-arguments.ts";
+import { type SubmissionArguments, useArguments } from "./submission-arguments.ts";
 
 export function isYaml(path: string): boolean {
   return /\.ya?ml$/i.test(path);
@@ -13,16 +13,20 @@ export function isYaml(path: string): boolean {
  * Throws the errors of `readFlux`, of the modules and of making the topology. The file travels with its variables and includes filled in,
  * since these belong to this machine.
  */
-export async function openYaml(runtime: Runtime, seat: AuthorSeat, imports: ImportRecord): Promise<TopologyFunction> {
+export async function openYaml(
+  runtime: Runtime,
+  given: SubmissionArguments,
+  imports: ImportRecord,
+): Promise<TopologyFunction> {
   const { buildTopology, modulesOf, readFlux, resolvedText } = await import("../../flux/index.ts");
   // Node resolves links to the modules, so the file's own path must be resolved, too.
-  const path = (await runtime.fs.realPath(seat.path)) ?? seat.path;
-  const flux = await readFlux(runtime, { ...seat, path, isResolved: seat.isResolved ?? false });
+  const path = (await runtime.fs.realPath(given.path)) ?? given.path;
+  const flux = await readFlux(runtime, { ...given, path, isResolved: given.isResolved ?? false });
   imports.entry = path;
   imports.files.add(path);
   imports.contents.set(path, new TextEncoder().encode(resolvedText(flux)));
   const modules = new Map<string, ModuleExports>();
-  const leave = takeSeat(seat);
+  const leave = useArguments(given);
   try {
     for (const [name, module] of await modulesOf(runtime, flux)) {
       imports.beginAt(module);

@@ -5,7 +5,7 @@ let active = 0;
 let waiting: Array<() => void> = [];
 
 /** Call the returned function when the run is over. */
-export function ownRunBegan(): () => void {
+export function localRunBegan(): () => void {
   begun++;
   active++;
   let isOver = false;
@@ -18,17 +18,17 @@ export function ownRunBegan(): () => void {
   };
 }
 
-export function ownRunsBegun(): boolean {
+export function hasLocalRun(): boolean {
   return begun > 0;
 }
 
 /** Resolves when there has been a run. */
-export function untilOwnRun(): Promise<void> {
-  return until(ownRunsBegun);
+export function untilLocalRun(): Promise<void> {
+  return until(hasLocalRun);
 }
 
 /** Resolves when there has been a run and none is left. */
-export function untilOwnRunsOver(): Promise<void> {
+export function untilLocalRunsOver(): Promise<void> {
   return until(() => begun > 0 && active === 0);
 }
 

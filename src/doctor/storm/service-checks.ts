@@ -14,7 +14,7 @@ export interface Reach {
 
 /** Without ZooKeeper nothing else works, so nothing else is reported. */
 export function checkServices(facts: ServiceFacts, reach: Reach): Finding[] {
-  const { memory, unreadable, supervisors, topologies, deaf, unfetched } = facts;
+  const { memory, unreadable, supervisors, topologies, silent, unfetched } = facts;
   const { servers, root, state } = memory;
   if (state === "away") return [error("SL-DOCTOR-ZK-AWAY", { servers }, servers)];
   if (state === "refused") return [error("SL-DOCTOR-ZK-ROOT-REFUSED", { root, servers }, root)];
@@ -26,7 +26,7 @@ export function checkServices(facts: ServiceFacts, reach: Reach): Finding[] {
       return warning("SL-DOCTOR-ZNODE", { what }, path, on(reach, command));
     }),
     ...checkLeader(facts, reach),
-    ...deaf.map(({ place, key }) => error("SL-DOCTOR-DRPC", { place, key }, place, starting(reach, "drpc"))),
+    ...silent.map(({ place, key }) => error("SL-DOCTOR-DRPC", { place, key }, place, starting(reach, "drpc"))),
     ...unfetched
       .filter(({ seconds }) => seconds >= unfetchedMinSecs)
       .map(({ name, seconds, place }) => warning("SL-DOCTOR-DRPC-FUNCTION", { name, seconds }, place)),

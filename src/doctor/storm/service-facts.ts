@@ -25,7 +25,7 @@ export interface ServiceFacts {
   readonly supervisors: readonly { readonly host: string; readonly slots: number; readonly usedSlots: number }[] | null;
   readonly topologies: readonly TopologyFacts[];
   /** Ports of DRPC servers on which nobody listens. */
-  readonly deaf: readonly { readonly place: string; readonly key: string }[];
+  readonly silent: readonly { readonly place: string; readonly key: string }[];
   /** Calls that no topology fetches. */
   readonly unfetched: readonly { readonly name: string; readonly seconds: number; readonly place: string }[];
 }
@@ -55,14 +55,14 @@ const answerMs = 2000;
 const memoryMs = 4000;
 
 export async function serviceFacts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts> {
-  const [memory, unreadable, told, deaf, unfetched] = await Promise.all([
+  const [memory, unreadable, told, silent, unfetched] = await Promise.all([
     memoryFacts(runtime, conf),
     unreadableFacts(runtime, conf),
     nimbusFacts(runtime, conf),
-    deafPorts(runtime, conf),
+    silentPorts(runtime, conf),
     unfetchedCalls(runtime, conf),
   ]);
-  return { memory, unreadable, ...told, seeds: conf.texts("nimbus.seeds").join(", "), deaf, unfetched };
+  return { memory, unreadable, ...told, seeds: conf.texts("nimbus.seeds").join(", "), silent, unfetched };
 }
 
 /** A server that accepts a connection but never answers also counts as away. Perhaps its disk is full. */
@@ -170,7 +170,7 @@ async function problemAt(runtime: Runtime, host: string, port: number): Promise<
   }
 }
 
-async function deafPorts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["deaf"]> {
+async function silentPorts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["silent"]> {
   const places = drpcHosts(conf).flatMap((host) =>
     ["drpc.port", "drpc.invocations.port"].map((key) => ({ host, key, port: conf.number(key) })),
   );

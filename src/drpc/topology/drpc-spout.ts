@@ -123,7 +123,7 @@ export class DRPCSpout extends BaseRichSpout {
 
   override async close(): Promise<void> {
     for (const { feed } of this.sources) feed.stop();
-    for (const { sender } of this.sources) await sender.giveBack();
+    for (const { sender } of this.sources) await sender.release();
   }
 
   /** With fewer spouts than servers, each spout takes calls from all servers; otherwise from one. Source: DRPCSpout.open. */

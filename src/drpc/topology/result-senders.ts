@@ -27,7 +27,7 @@ export class ResultSenders {
   }
 
   async close(): Promise<void> {
-    for (const sender of this.senders.values()) await sender.giveBack();
+    for (const sender of this.senders.values()) await sender.release();
   }
 
   private senderTo(info: ReturnInfo): BorrowedSender {

@@ -3,7 +3,7 @@ import type { Runtime } from "../../base/index.ts";
 import { localSender, RemoteSender, type ResultSender } from "./result-sender.ts";
 
 export interface BorrowedSender extends ResultSender {
-  giveBack(): Promise<void>;
+  release(): Promise<void>;
 }
 
 interface Shared {
@@ -15,7 +15,7 @@ const senders = new WeakMap<Runtime, Map<string, Shared>>();
 
 /** `port` 0: `host` names a LocalDRPC. */
 export function borrowSender(runtime: Runtime, host: string, port: number, maxFrameBytes: number): BorrowedSender {
-  if (port === 0) return { ...localSender(host), giveBack: async () => {} };
+  if (port === 0) return { ...localSender(host), release: async () => {} };
   const own = senders.get(runtime) ?? new Map<string, Shared>();
   senders.set(runtime, own);
   const name = `${host}:${port}`;
@@ -24,7 +24,7 @@ export function borrowSender(runtime: Runtime, host: string, port: number, maxFr
   shared.users++;
   return {
     send: (result) => shared.sender.send(result),
-    giveBack: async () => {
+    release: async () => {
       if (--shared.users > 0) return;
       own.delete(name);
       await shared.sender.close();

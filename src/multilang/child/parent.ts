@@ -12,7 +12,7 @@ import {
 
 export interface ParentHandlers {
   message(message: unknown): void;
-  /** The worker reads again after `isDeaf`. */
+  /** The worker reads again after `isFull`. */
   listens(): void;
 }
 
@@ -20,7 +20,7 @@ export class Parent {
   /** Resolves when the worker has closed standard input: it has ended, or wants this process to end. Rejects with SL-CHILD-TALK. */
   readonly ended: Promise<void>;
   /** True: the worker has not read what was sent, so nothing more should be made. */
-  isDeaf = false;
+  isFull = false;
   /** True: the worker knows this process, so messages may be sent. */
   isGreeted = false;
   readonly #runtime: Runtime;
@@ -51,7 +51,7 @@ export class Parent {
         else this.#speakMsgpack(bytes).catch((thrown: unknown) => this.#fail(thrown));
       },
       drain: () => {
-        this.isDeaf = false;
+        this.isFull = false;
         this.#handlers?.listens();
       },
       end,
@@ -88,7 +88,7 @@ export class Parent {
   }
 
   flush(): void {
-    if (this.#writer.size > 0 && !this.#pipe.write(this.#writer.take())) this.isDeaf = true;
+    if (this.#writer.size > 0 && !this.#pipe.write(this.#writer.take())) this.isFull = true;
   }
 
   /** Handles no message until `resume`. */

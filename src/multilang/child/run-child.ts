@@ -70,7 +70,7 @@ export class ComponentProcess {
         // The worker decides when it asks a spout for tuples.
         rouse: () => {},
         fail: (thrown) => this.#threw(thrown),
-        isBlocked: () => parent.isDeaf,
+        isBlocked: () => parent.isFull,
         // The process ends, and everything that it has started ends with it.
         atFailure: () => {},
       },
@@ -144,7 +144,7 @@ export class ComponentProcess {
     this.#turnStartMs = runtime.clock.monotonicMs();
     let isMore = true;
     try {
-      while (isMore && !this.#isOver && !parent.isDeaf) {
+      while (isMore && !this.#isOver && !parent.isFull) {
         isMore = this.#task.step();
         if (!this.#hasTime()) break;
       }
@@ -152,7 +152,7 @@ export class ComponentProcess {
       this.#threw(thrown);
     }
     parent.flush();
-    return isMore && !this.#isOver && !parent.isDeaf;
+    return isMore && !this.#isOver && !parent.isFull;
   }
 
   #hasTime(): boolean {
@@ -220,7 +220,7 @@ export class ComponentProcess {
       nowMs: () => runtime.clock.monotonicMs(),
       wake: () => this.#loop.wake(),
       resume: (executor) => {
-        if (this.#hasTime() && !this.#isOver && !parent.isDeaf) executor.step(1);
+        if (this.#hasTime() && !this.#isOver && !parent.isFull) executor.step(1);
         this.#loop.wake();
       },
       wakeAfter: (delayMs) => this.#loop.wakeAfter(delayMs),

@@ -186,7 +186,7 @@ export class Connection {
 
   /**
    * Sends a ping after a sixth of the timeout without a request, and gives up the server after two thirds of silence. With a quarter
-   * between two requests, the second would confirm the first too late (see Assurance).
+   * between two requests, the second would confirm the first too late (see SessionLifetime).
    */
   #checkSilence(timeoutMs: number): void {
     const nowMs = this.#runtime.clock.monotonicMs();

@@ -2,7 +2,7 @@
 import type { Runtime, Timer } from "../../base/index.ts";
 import type { ZooKeeperOperations, ZooKeeperSession } from "./client.ts";
 import type { ProtocolSession, SessionInfo } from "./session-adapter.ts";
-import type { Assurance } from "./session-lifetime.ts";
+import type { SessionLifetime } from "./session-lifetime.ts";
 
 export class LiveSession {
   readonly #runtime: Runtime;
@@ -58,7 +58,7 @@ export class LiveSession {
     this.#expiry = this.#runtime.timers.after(this.#leftMs(this.#confirmedMs), () => this.#silentTooLong(this));
   }
 
-  confirm({ confirmedMs, settledMs }: Assurance): void {
+  confirm({ confirmedMs, settledMs }: SessionLifetime): void {
     this.#confirmedMs = confirmedMs;
     this.#settledMs = settledMs;
   }

@@ -22,7 +22,7 @@ import type {
   SessionListener,
   SessionOptions,
 } from "./session-adapter.ts";
-import { Assurance } from "./session-lifetime.ts";
+import { SessionLifetime } from "./session-lifetime.ts";
 
 export const ownSessionAdapter: SessionAdapter = {
   name: "storm-lab",
@@ -42,7 +42,7 @@ class OwnSession implements ProtocolSession {
   #lastZxid = 0;
   #connection: Connection | null = null;
   #connected = false;
-  readonly #assurance: Assurance;
+  readonly #lifetime: SessionLifetime;
   /** True: an answer proved nothing, so nothing more is sent over this connection. */
   #doubtful = false;
   #retry: Timer | null = null;
@@ -58,7 +58,7 @@ class OwnSession implements ProtocolSession {
     this.#rotation = new HostRotation(options.hosts, runtime.random);
     this.#auth = [...options.auth];
     this.#timeoutMs = options.timeoutMs;
-    this.#assurance = new Assurance(runtime.clock);
+    this.#lifetime = new SessionLifetime(runtime.clock);
     this.#connectNext();
   }
 
@@ -134,13 +134,13 @@ class OwnSession implements ProtocolSession {
     this.#password = response.password;
     this.#timeoutMs = response.timeoutMs;
     this.#connected = true;
-    this.#assurance.connected(handshakeAtMs, response.timeoutMs);
+    this.#lifetime.connected(handshakeAtMs, response.timeoutMs);
     this.#doubtful = false;
     if (this.#closing) {
       this.#sendClose();
       return;
     }
-    this.#listener.confirmed(this.#assurance, 0);
+    this.#listener.confirmed(this.#lifetime, 0);
     for (const auth of this.#auth) this.#sendAuth(auth);
     const { paths, sinceZxid } = this.#options.watches();
     for (const part of splitWatches(paths)) {
@@ -156,8 +156,8 @@ class OwnSession implements ProtocolSession {
 
   #confirmed(sentAtMs: number, zxid: number): void {
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
-    if (!this.#assurance.answered(sentAtMs)) this.#doubtful = true;
-    if (!this.#closing) this.#listener.confirmed(this.#assurance, zxid);
+    if (!this.#lifetime.answered(sentAtMs)) this.#doubtful = true;
+    if (!this.#closing) this.#listener.confirmed(this.#lifetime, zxid);
     // The connection ends once every request is answered.
     if (this.#doubtful && this.#connection?.outstandingCount === 0) {
       this.#connection.destroy("too long without an answer: the session is taken up anew");

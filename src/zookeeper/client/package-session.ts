@@ -18,7 +18,7 @@ import type {
   SessionListener,
   SessionOptions,
 } from "./session-adapter.ts";
-import { Assurance } from "./session-lifetime.ts";
+import { SessionLifetime } from "./session-lifetime.ts";
 
 /** Use it only with the real Runtime, since the package opens sockets and timers itself. */
 export const packageSessionAdapter: SessionAdapter = {
@@ -42,14 +42,14 @@ class PackageSession implements ProtocolSession {
   /** The connection whose handshake had no answer at the last look. */
   #unanswered: object | null = null;
   #apartSinceMs: number;
-  readonly #assurance: Assurance;
+  readonly #lifetime: SessionLifetime;
   #closed: (() => void) | null = null;
 
   constructor(runtime: Runtime, options: SessionOptions, listener: SessionListener) {
     this.#runtime = runtime;
     this.#options = options;
     this.#listener = listener;
-    this.#assurance = new Assurance(runtime.clock);
+    this.#lifetime = new SessionLifetime(runtime.clock);
     this.#apartSinceMs = runtime.clock.monotonicMs();
     const servers = options.hosts.map(hostText).join(",");
     this.#client = createClient(servers, {
@@ -103,12 +103,12 @@ class PackageSession implements ProtocolSession {
   }
 
   #confirmed(sentAtMs: number): void {
-    if (!this.#assurance.answered(sentAtMs)) {
+    if (!this.#lifetime.answered(sentAtMs)) {
       // The package gets nothing more until it has noticed.
       this.#connected = false;
       this.#drop();
     }
-    this.#listener?.confirmed(this.#assurance, longNumber(this.#client.connectionManager.zxid));
+    this.#listener?.confirmed(this.#lifetime, longNumber(this.#client.connectionManager.zxid));
   }
 
   addAuth(auth: AuthInfo): void {
@@ -167,8 +167,8 @@ class PackageSession implements ProtocolSession {
     this.#began = true;
     // The package does not tell when the handshake was sent. It was not before the end of the last connection, and the next question soon
     // gives a better value.
-    this.#assurance.connected(this.#apartSinceMs, timeoutMs);
-    this.#listener?.confirmed(this.#assurance, 0);
+    this.#lifetime.connected(this.#apartSinceMs, timeoutMs);
+    this.#listener?.confirmed(this.#lifetime, 0);
     this.#probe();
     const sessionId = this.#client.getSessionId().readBigInt64BE(0);
     this.#announced = true;

@@ -6,7 +6,7 @@
 import type { Runtime } from "../../base/index.ts";
 import type { ClientReplies, ClientRequest, SessionId, WatcherEvent, WatchPaths } from "../../wire/zookeeper/index.ts";
 import type { Host } from "./connect-string.ts";
-import type { Assurance } from "./session-lifetime.ts";
+import type { SessionLifetime } from "./session-lifetime.ts";
 
 export interface SessionAdapter {
   readonly name: string;
@@ -32,8 +32,8 @@ export interface AuthInfo {
 
 export interface SessionListener {
   connected(info: SessionInfo): void;
-  /** A request was answered. `Assurance` explains the two moments. */
-  confirmed(assurance: Assurance, zxid: number): void;
+  /** A request was answered. `SessionLifetime` explains the two moments. */
+  confirmed(lifetime: SessionLifetime, zxid: number): void;
   /** Called when every open request has been answered with `connectionLoss`. */
   disconnected(reason: string): void;
   /** An attempt to connect has failed. The reason is for error texts. */

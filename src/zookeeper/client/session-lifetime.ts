@@ -14,7 +14,7 @@ const reportPart = 1 / 4;
 /** Remembered answers are at least this part of that time apart. */
 const spacingPart = 1 / 8;
 
-export class Assurance {
+export class SessionLifetime {
   readonly #clock: Clock;
   #timeoutMs = 0;
   /** Answers that no later one has confirmed yet, oldest first. Only some are kept, spread over the time. */

@@ -24,7 +24,7 @@ import { ownSessionAdapter } from "./own-session.ts";
 import { type Pending, RequestQueue } from "./request-queue.ts";
 import { isRead, requestBytes, requestBytesMax } from "./request-rules.ts";
 import type { AuthInfo, Outcome, SessionAdapter } from "./session-adapter.ts";
-import type { Assurance } from "./session-lifetime.ts";
+import type { SessionLifetime } from "./session-lifetime.ts";
 import { WatchTable } from "./watch-table.ts";
 
 /** Never fails because servers are away; later requests do. Throws SL-ZK-CONNECT-STRING. */
@@ -157,7 +157,7 @@ class SessionLoop {
         this.#tellPersistent();
         this.#pump();
       },
-      confirmed: (assurance, zxid) => this.#confirmed(session, assurance, zxid),
+      confirmed: (lifetime, zxid) => this.#confirmed(session, lifetime, zxid),
       disconnected: (reason) => {
         this.#lastTrouble = reason;
         this.#queue.putBack(this.#returned.splice(0));
@@ -176,8 +176,8 @@ class SessionLoop {
     });
   }
 
-  #confirmed(session: LiveSession, assurance: Assurance, zxid: number): void {
-    session.confirm(assurance);
+  #confirmed(session: LiveSession, lifetime: SessionLifetime, zxid: number): void {
+    session.confirm(lifetime);
     if (zxid <= 0) return;
     // The server of a new session knows everything that was ever committed. If that is less than before, somebody has removed the data.
     if (!session.zxidSeen && zxid < this.#lastZxid) this.#historyLost(zxid);

@@ -1,7 +1,7 @@
 /** Commands in a hint lead to the cluster of the command that was typed. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { withSamePlace } from "../../../src/cli/cluster-options.ts";
+import { withClusterOptions } from "../../../src/cli/cluster-options.ts";
 import { commandTable } from "../../../src/cli/command-table.ts";
 
 describe("a hint", () => {
@@ -25,7 +25,7 @@ describe("a hint", () => {
     [{ cluster: "two" }, "storm-lab start nimbus1 --cluster one", "storm-lab start nimbus1 --cluster one"],
   ] as const) {
     it(`after ${JSON.stringify(options)} becomes ${expected}`, () => {
-      assert.equal(withSamePlace(hint, options, commandTable), expected);
+      assert.equal(withClusterOptions(hint, options, commandTable), expected);
     });
   }
 });

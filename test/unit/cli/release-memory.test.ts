@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { Runtime } from "../../../src/base/index.ts";
-import { giveBackAtRest } from "../../../src/cli/commands/release-memory.ts";
+import { releaseMemoryWhenIdle } from "../../../src/cli/commands/release-memory.ts";
 
 const megabyte = 1024 * 1024;
 
@@ -11,7 +11,7 @@ it("gives back after loading, and after work once that is over", () => {
   let [cpuMs, held, times] = [0, 100 * megabyte, 0];
   const processes = { pid: 7, cpuMs: () => cpuMs, residentBytes: () => held };
   const timers = { every: (_: number, callback: () => void) => (look = callback) };
-  giveBackAtRest({ processes, timers } as unknown as Runtime, () => {
+  releaseMemoryWhenIdle({ processes, timers } as unknown as Runtime, () => {
     times++;
     held = 70 * megabyte;
   });

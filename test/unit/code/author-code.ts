@@ -31,20 +31,20 @@ export async function pack(
   args: readonly string[] = [],
   workingDirectory = process.cwd(),
 ): Promise<Packed[]> {
-  const seat = { path, args, workingDirectory };
+  const given = { path, args, workingDirectory };
   const packed: Packed[] = [];
   const { build, imports } = await openModule({
     runtime,
-    seat,
+    given,
     enough: new Promise(() => {}),
     receive: async ({ name, topology }, record) => {
-      const { archive, entry } = await packCode({ runtime, seat, imports: record, build: "program", name });
+      const { archive, entry } = await packCode({ runtime, given, imports: record, build: "program", name });
       packed.push({ name, archive, thrift: topologyToThrift(topology.description, entry) });
     },
   });
   if (build !== null) {
-    const { name, topology } = await defineTopology(seat, build);
-    const { archive, entry } = await packCode({ runtime, seat, imports, build: "function", name });
+    const { name, topology } = await defineTopology(given, build);
+    const { archive, entry } = await packCode({ runtime, given, imports, build: "function", name });
     packed.push({ name, archive, thrift: topologyToThrift(topology.description, entry) });
   }
   imports.close();

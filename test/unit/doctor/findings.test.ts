@@ -145,7 +145,7 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
     onServices({ leader: { host: "c0ffee", port: 6627, seed: "nimbus:6627", problem: "ENOTFOUND" } }),
   "SL-DOCTOR-ZNODE": () =>
     onServices({ unreadable: [{ path: "/storm/storms/test", what: "/storm/storms/test holds no StormBase" }] }),
-  "SL-DOCTOR-DRPC": () => onServices({ deaf: [{ place: "127.0.0.1:3773", key: "drpc.invocations.port" }] }),
+  "SL-DOCTOR-DRPC": () => onServices({ silent: [{ place: "127.0.0.1:3773", key: "drpc.invocations.port" }] }),
   "SL-DOCTOR-DRPC-FUNCTION": () => onServices({ unfetched: [{ name: "reach", seconds: 12, place: "127.0.0.1:3774" }] }),
   "SL-DOCTOR-DRPC-TIMEOUT": () =>
     onCluster({ yamls: [yaml("node1", { callSecs: 10 }), yaml("node2", { callSecs: 10 })] }),

@@ -72,7 +72,7 @@ export const services: ServiceFacts = {
   seeds: "127.0.0.1",
   supervisors: [{ host: "127.0.0.2", slots: 4, usedSlots: 2 }],
   topologies: [topology],
-  deaf: [],
+  silent: [],
   unfetched: [],
 };
 
