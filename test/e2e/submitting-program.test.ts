@@ -103,6 +103,11 @@ describe("a program that calls StormSubmitter", () => {
     await using none = lab.startNode([file]);
     assert.notEqual((await none.exit(stepMs)).code, 0);
     assert.match(none.stderr, /SL-NIMBUS-LEADER-NOT-FOUND[\s\S]*SL-PROGRAM-SUBMIT/);
+    assert.match(
+      none.stderr,
+      /\n✗ SL-PROGRAM-SUBMIT .*\n {2}why .*\n {2}try .*\n( +at .*\n)*$/,
+      "no dump of the object",
+    );
     assert.doesNotMatch(none.stderr, /asking again/, "nobody waits where nothing names a cluster");
   });
 

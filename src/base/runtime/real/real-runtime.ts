@@ -19,6 +19,7 @@ import { realRandom } from "./random.ts";
 import { tellShortages } from "./shortages.ts";
 import { realThreads, threadChannel } from "./threads.ts";
 import { realClock, realTimers } from "./time.ts";
+import { showUncaughtErrors } from "./uncaught-errors.ts";
 import { watchFile } from "./watch-file.ts";
 import { startParentWatchdog } from "./watchdogs.ts";
 
@@ -58,6 +59,7 @@ export function realRuntime(options: RealRuntimeOptions): Runtime {
   if (isFirst && isMainThread) {
     setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
     watchParent(environment.lifeline);
+    showUncaughtErrors();
   }
   if (options.runsCodeOfOthers === true && environment.lifeline !== "none") startParentWatchdog();
   const log = createLog({
