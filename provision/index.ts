@@ -88,7 +88,7 @@ export { endingsOf, type Plan, type PlanStep, stepsOf } from "./plan/actions.ts"
 export { askAnyNimbus } from "./processes/ask-nimbus.ts";
 export { networkFaults } from "./processes/fault-file.ts";
 export { removeStalePidFile, stalePidFiles } from "./processes/stale-pid-files.ts";
-export { requireNewPorts } from "./processes/start-errors.ts";
+export { lastWordsIn, requireNewPorts } from "./processes/start-errors.ts";
 export type { Ended, Host, Hosts, PersonsTerminal, RunOptions } from "./site/host.ts";
 export {
   clusterFileOf,

@@ -1,5 +1,7 @@
 /** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
+
 import { exitCodes, type NetError, type Runtime, StormLabError, textOf } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { type LaunchedDaemon, portProblem } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
@@ -36,28 +38,33 @@ export async function requireFreePorts(
 /** Returns the error for a daemon that ended but should have stayed. */
 export async function daemonEnded(runtime: Runtime, { id, outputFile, child }: LaunchedDaemon): Promise<StormLabError> {
   const { code, signal } = await child.exited;
-  const text = (await textOf(runtime.fs, outputFile).catch(() => null)) ?? "";
-  const lastLines = text.trim().split("\n").slice(-lastLinesShown).join(" · ");
+  const { what, why, hint } = await lastWordsIn(runtime, outputFile);
   return new StormLabError({
     code: "SL-DAEMON-ENDED",
     what: {
-      en: `${id} ended while it started (${signal ?? `code ${code}`}): ${lastLines || "it printed nothing"}`,
-      zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${lastLines || "它什么都没有打印"}`,
+      en: `${id} ended while it started (${signal ?? `code ${code}`}): ${what || "it printed nothing"}`,
+      zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${what || "它什么都没有打印"}`,
     },
-    why: {
-      en: "its configuration, its ports or its data are wrong",
-      zh: "它的配置、端口或数据有问题",
-    },
+    why,
     hint: {
-      en: "correct what it names; storm-lab up --retain   tries again, and keeps the logs if it fails",
-      zh: "解决它指出的问题；storm-lab up --retain   会再试一次，失败时保留日志",
+      en: `${hint ?? "correct what it names"}; storm-lab up --retain   tries again, and keeps the logs if it fails`,
+      zh: `${hint ?? "解决它指出的问题"}；storm-lab up --retain   会再试一次，失败时保留日志`,
     },
     exitCode: exitCodes.preflight,
   });
 }
 
-/** An error of storm-lab has three lines. */
-const lastLinesShown = 3;
+/** Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last three lines, and no hint. */
+export async function lastWordsIn(
+  { fs }: Runtime,
+  outputFile: string,
+): Promise<{ what: string; why: string | Text; hint: string | null }> {
+  const lines = ((await textOf(fs, outputFile).catch(() => null)) ?? "").trim().split("\n").slice(-3);
+  const [, what, why, hint] = /^\S+ (SL-.+)\n +\S+ +(.+)\n +\S+ +(.+)$/.exec(lines.join("\n")) ?? [];
+  if (what !== undefined && why !== undefined && hint !== undefined) return { what, why, hint };
+  const guess = { en: "its configuration, its ports or its data are wrong", zh: "它的配置、端口或数据有问题" };
+  return { what: lines.join(" · "), why: guess, hint: null };
+}
 
 function portBusy(
   { host, port, use, daemon }: PlannedPort & { readonly daemon: string },

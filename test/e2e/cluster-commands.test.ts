@@ -288,6 +288,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
     await writeFile(file, "storm:\n  nimbus.thrift.threads: none\n");
     const stderr = await lab.run(["up", "--ports", "free"], 3);
     assert.match(stderr, /SL-DAEMON-ENDED .*SL-CONF-VALUE .*nimbus\.thrift\.threads/);
+    assert.doesNotMatch(stderr, /SL-DAEMON-ENDED .* why /, "the daemon's own why has its own line");
     assert.equal(existsSync(lab.folder()), false);
     const retained = await lab.run(["up", "--ports", "free", "--retain"], 3);
     const [, role = ""] = /SL-DAEMON-ENDED (nimbus|supervisor|drpc|ui)/.exec(retained) ?? [];

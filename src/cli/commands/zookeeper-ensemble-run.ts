@@ -3,6 +3,7 @@ import { resolve as absolute } from "node:path";
 import {
   connectString,
   type EnsembleLayout,
+  lastWordsIn,
   layoutEnsemble,
   readEnsemble,
   requireFreePorts,
@@ -15,7 +16,7 @@ import {
   stopSeat,
   writeEnsemble,
 } from "../../../provision/index.ts";
-import { exitCodes, ownCommand, pause, type Runtime, StormLabError, shellWord, textOf } from "../../base/index.ts";
+import { exitCodes, ownCommand, pause, type Runtime, StormLabError, shellWord } from "../../base/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { wholeNumber } from "./option-values.ts";
 import { answer, type CommandSay, commandSay, tellPerson } from "./texts.ts";
@@ -217,17 +218,13 @@ function noEnsemble(dir: string, id?: number): StormLabError {
   });
 }
 
-async function startFailed({ fs }: Runtime, { id, outputFile }: Seat): Promise<StormLabError> {
-  const output = (await textOf(fs, outputFile)) ?? "";
-  const last = output.trim().split("\n").slice(-3).join(" · ");
+async function startFailed(runtime: Runtime, { id, outputFile }: Seat): Promise<StormLabError> {
+  const { what, why, hint } = await lastWordsIn(runtime, outputFile);
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-START",
-    what: { en: `server ${id} ended while it started: ${last}`, zh: `服务器 ${id} 启动时退出了：${last}` },
-    why: {
-      en: "its configuration, its ports or its data do not allow it to run",
-      zh: "它的配置、端口或数据有问题",
-    },
-    hint: { en: `read ${outputFile}`, zh: `查看 ${outputFile}` },
+    what: { en: `server ${id} ended while it started: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
+    why,
+    hint: hint ?? { en: `read ${outputFile}`, zh: `查看 ${outputFile}` },
     exitCode: exitCodes.preflight,
   });
 }
