@@ -100,15 +100,22 @@ export class ObjectMaker {
   #component(id: string, part: object, key: string | number): unknown {
     if (this.#components.has(id)) return this.#components.get(id);
     const known = [...this.#components.keys()].join(", ");
-    const what = { en: `no component ${id} is declared above it`, zh: `它的上面没有声明 component ${id}` };
+    const what = {
+      en: `there is no component "${id}" above this reference`,
+      zh: `这个引用的上面没有 component "${id}"`,
+    };
     const why =
       known === ""
         ? {
-            en: "a reference is to one of the file's components, and there are none",
+            en: "a reference names an entry under components:, and there is none yet",
             zh: "引用的是文件里的 component，但还没有声明任何一个",
           }
-        : { en: `there are ${known}`, zh: `有 ${known}` };
-    throw fluxFileError([{ place: this.#places.of(part, key), what, why }]);
+        : { en: `the components so far are: ${known}`, zh: `到这里为止的 component 有：${known}` };
+    const hint = {
+      en: `correct the name, or declare "- id: ${id}" with its className under components:`,
+      zh: `改正名字，或在 components: 下声明 "- id: ${id}" 和它的 className`,
+    };
+    throw fluxFileError([{ place: this.#places.of(part, key), what, why }], hint);
   }
 }
 

@@ -126,9 +126,9 @@ export class LocalCluster implements AsyncDisposable {
 function exists(name: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-EXISTS",
-    what: `a topology "${name}" runs already`,
+    what: `this LocalCluster already runs a topology "${name}"`,
     why: "names are unique in a cluster",
-    hint: "kill it first, or choose another name",
+    hint: `await cluster.killTopology("${name}") first, or choose another name`,
     exitCode: exitCodes.conflict,
   });
 }

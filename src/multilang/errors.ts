@@ -1,4 +1,5 @@
 /** The errors of a component's process. */
+import { isAbsolute, join } from "node:path";
 import { exitCodes, messageOf, StormLabError, shellWord, shortened, visibleText } from "../base/index.ts";
 
 /** The command and the process id, as people search for them. */
@@ -147,6 +148,8 @@ export function unknownSerializer(className: string): StormLabError {
   });
 }
 
-function scriptOf({ command }: ProcessName): string {
-  return command[1] ?? command[0] ?? "";
+/** Returns the script's path from the topology's folder. The program runs in `resources`, and its options come before the script. */
+function scriptOf({ command: [program = "", ...words] }: ProcessName): string {
+  const script = words.find((word) => !word.startsWith("-")) ?? program;
+  return isAbsolute(script) ? script : join("resources", script);
 }

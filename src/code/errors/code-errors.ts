@@ -14,8 +14,8 @@ function foreign(what: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-FOREIGN",
     what,
-    why: "only a Java worker can read it, and only topologies with Java components get Java workers",
-    hint: "use another grouping, or submit the topology's jar to this cluster",
+    why: "only a Java worker can read it, and this topology runs without Java workers",
+    hint: "write this part in TypeScript, or submit the whole topology as a jar: storm-lab submit APP.jar CLASS",
     exitCode: exitCodes.refused,
   });
 }

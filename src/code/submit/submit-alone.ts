@@ -38,7 +38,8 @@ function refused(name: string, file: string, code: number | null): StormLabError
   return new StormLabError({
     code: "SL-PROGRAM-SUBMIT",
     what: `"${name}" is not submitted`,
-    why: `storm-lab submit ${file} ended with ${code ?? "a signal"}; its message is above`,
+    why:
+      code === null ? `a signal ended storm-lab submit ${file}` : `storm-lab submit ${file} failed; its error is above`,
     hint: `correct what the message names; to run without a cluster: npx storm-lab local ${shellWord(file)}`,
     exitCode: exitCodes.refused,
   });

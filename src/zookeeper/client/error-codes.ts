@@ -132,10 +132,10 @@ export const zooKeeperClientErrorCodes = {
   },
   "SL-ZK-UNREACHABLE": {
     meaning: "No server answers there, or too few of them run for a majority.",
-    hint: "storm-lab up   makes or starts a cluster; if yours runs, storm-lab doctor   looks for the cause",
+    hint: "storm-lab up   makes or starts a cluster; if yours runs, storm-lab doctor   looks for the cause; it also takes a zoo.cfg",
     zh: {
       meaning: "没有服务器应答，或运行中的服务器没有过半数。",
-      hint: "用 storm-lab up 创建或启动集群；如果集群已在运行，用 storm-lab doctor 查找原因。",
+      hint: "用 storm-lab up 创建或启动集群；如果集群已在运行，用 storm-lab doctor 查找原因，后面也可以加上 zoo.cfg 的路径。",
     },
     exitCode: exitCodes.noCluster,
     retriable: true,

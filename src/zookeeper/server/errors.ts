@@ -26,9 +26,9 @@ export function damagedLog(path: string, offset: number, reason: string): StormL
 export function missingTransactions(path: string, after: string, next: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-LOG-DAMAGED",
-    what: `transactions are missing between ${after} and ${next} in ${path}`,
+    what: `the transactions between ${after} and ${next} are missing; the log goes on in ${path}`,
     why: "somebody removed or cut a log file, or removed the snapshot that covered it",
-    hint: restoreOr("the files"),
+    hint: restoreOr("the log.* and snapshot.* files"),
     exitCode: exitCodes.refused,
   });
 }
@@ -133,11 +133,20 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
     code: "SL-ZK-PORT",
     what: `cannot listen on port ${port} (${use}): ${messageOf(error)}`,
     why: code === "EACCES" ? "ports below 1024 need privileges" : "the address does not belong to this machine",
-    hint: `set another ${use} or clientPortAddress in zoo.cfg`,
+    hint:
+      code === "EACCES"
+        ? `set ${use} in zoo.cfg to 1024 or more`
+        : `set ${addressKeys[use] ?? "the host of its server line"} in zoo.cfg to an address of this machine, such as 127.0.0.1`,
     exitCode,
     cause: error,
   });
 }
+
+/** The key of the address that belongs to the key of a port. */
+const addressKeys: Readonly<Record<string, string>> = {
+  clientPort: "clientPortAddress",
+  "admin.serverPort": "admin.serverAddress",
+};
 
 /** The server's own election port cannot be opened. */
 export function electionPortError(error: unknown, host: string, port: number, serverId: number): unknown {

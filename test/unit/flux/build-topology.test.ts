@@ -296,7 +296,7 @@ configMethods:
     [
       "a reference to nothing",
       bolt("className: ./b.ts#Bolt\nconstructorArgs:\n  - ref: two"),
-      /SL-FLUX-FILE topology\.yaml:10 no component two .*there are one/,
+      /SL-FLUX-FILE topology\.yaml:10 there is no component "two" .*so far are: one/,
     ],
     [
       "a stream to a spout",

@@ -148,7 +148,7 @@ function cannotListen(host: string, port: number, cause: NetError): StormLabErro
     what: isBusy ? `port ${port} is taken` : `this machine cannot listen at ${host}:${port} (${cause.code})`,
     why: isBusy ? "another program listens there" : "the address is not one of this machine, or the port needs root",
     hint: isBusy
-      ? `storm-lab class serve --port ${port + 1}`
+      ? `storm-lab class serve --port ${port === 65_535 ? port - 1 : port + 1}`
       : "storm-lab class serve   finds an address and a port itself",
     exitCode: exitCodes.conflict,
     cause,
