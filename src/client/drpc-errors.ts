@@ -11,7 +11,7 @@ export function noDRPCServer(functionName: string, failures: readonly ServerFail
   const reasons = new Map(failures.map(({ server, error }) => [`${server.host}:${server.port}`, messageOf(error)]));
   return new StormLabError({
     code: "SL-DRPC-NO-SERVER",
-    what: `no DRPC server answers the call of ${functionName} (${[...reasons.keys()].join(", ")})`,
+    what: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
     why: [...reasons.values()].join("; "),
     hint: "storm-lab start   starts a stopped one; storm-lab scale drpc=1   adds one; storm-lab drpc --standalone   needs no cluster",
     exitCode: exitCodes.noCluster,
@@ -44,7 +44,7 @@ export function withFunction(functionName: string, error: unknown): unknown {
 export function noDRPCAnswer(functionName: string, timeoutMs: number, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-DEADLINE",
-    what: `the call of ${functionName} was not answered within ${timeoutMs} ms`,
+    what: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,
     why: "no topology answers this function, or it needs more time",
     hint: "check the function's name; storm-lab list   shows whether its topology runs; if so, raise --timeout or timeoutMs",
     exitCode: exitCodes.deadline,

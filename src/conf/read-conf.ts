@@ -92,7 +92,10 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
     throw new StormLabError({
       code: "SL-CONF-FILE",
       what: `the configuration ${file} cannot be read`,
-      why: error instanceof FsError ? `the system says ${error.code}` : messageOf(error),
+      why:
+        error instanceof FsError
+          ? `it is not there, is a folder, or belongs to somebody else (${error.code})`
+          : messageOf(error),
       hint: "give the path of a storm.yaml with --config",
       exitCode: exitCodes.usage,
       cause: error,
@@ -109,9 +112,9 @@ function notYaml(what: string, fault: string): StormLabError {
     why: tab
       ? "YAML is indented by spaces only"
       : colon
-        ? "a colon, or a dash, must be followed by a space"
+        ? "each key needs a colon, and the colon must be followed by a space"
         : "the line, or the one before it, is not what YAML allows there",
-    hint: "correct the line; a key looks like   nimbus.thrift.port: 6627",
+    hint: tab ? "replace the tabs in that line with spaces" : "write each key like this:   nimbus.thrift.port: 6627",
     exitCode: exitCodes.usage,
   });
 }

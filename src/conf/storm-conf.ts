@@ -166,7 +166,7 @@ function refusedValue(what: string, why: string, byDefault: unknown): StormLabEr
     code: "SL-CONF-REFUSED",
     what: `${what}, but storm-lab does not support this`,
     why,
-    hint: `remove the line${byDefault === undefined ? "" : `; storm-lab supports only ${shown(byDefault)}`}`,
+    hint: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${shown(byDefault)}`}`,
     exitCode: exitCodes.unsupported,
   });
 }

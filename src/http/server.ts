@@ -98,8 +98,8 @@ function listenFault({ name, portKey }: HttpServerOptions, where: string, cause:
   return new StormLabError({
     code: "SL-HTTP-LISTEN",
     what: `${name} cannot listen on ${where}: ${messageOf(cause)}`,
-    why: "another process uses the port, or this user may not use it",
-    hint: `end that process (ss -ltnp names it), or set another ${portKey}`,
+    why: "another process uses the port, this user may not use it, or the address is not one of this machine",
+    hint: `end the process that has the port (ss -ltnp names it), or set another ${portKey}; or correct the address`,
     exitCode: exitCodes.preflight,
     cause,
   });

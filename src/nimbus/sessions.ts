@@ -100,7 +100,7 @@ function tooMany(name: string, max: number, expiryMs: number): StormLabError {
     code: "SL-NIMBUS-SESSIONS",
     what: `nimbus has ${max} open ${name}s and accepts no more`,
     why: `clients start ${name}s and do not finish them`,
-    hint: `finish them; nimbus gives up each after ${expiryMs / 1000} s without data`,
+    hint: `try again later: nimbus closes an unfinished ${name} after ${expiryMs / 1000} s without data`,
     exitCode: exitCodes.refused,
     retriable: true,
   });

@@ -55,7 +55,7 @@ async function callFromAShell(
   assert.equal((JSON.parse(bench.stdout) as { calls: number }).calls, 100);
   await using nobody = startStormLab(["drpc", "call", "nobody", "--timeout", "1", "--server", server]);
   await nobody.assertExit(6, stepMs);
-  assert.match(nobody.stderr, /SL-DRPC-DEADLINE the call of nobody was not answered within 1000 ms/);
+  assert.match(nobody.stderr, /SL-DRPC-DEADLINE the call of "nobody" was not answered within 1000 ms/);
   isOver = true;
   await answered;
 }

@@ -17,7 +17,7 @@ export const localConfValueCommand: CommandSpec = {
     const key = String(input.args.key);
     if (!Object.hasOwn(conf.values, key)) {
       throw unknownKey(key, Object.keys(knownKeys), "localconfvalue", {
-        what: `${key} is not set, and is no key of Storm's`,
+        what: `"${key}" is not set, and Storm has no such key`,
         why: "it is misspelt, or it is your own key and is set in another file",
       });
     }

@@ -42,7 +42,7 @@ function explainCode(context: CommandContext, entries: Explanations, asked: stri
   if (known === undefined) {
     throw new StormLabError({
       code: "SL-EXPLAIN-UNKNOWN",
-      what: { en: `no error has the code ${asked}`, zh: `没有错误码 ${asked}` },
+      what: { en: `no error has the code "${asked}"`, zh: `没有错误码 “${asked}”` },
       why: {
         en: "it is misspelt; a code looks like SL-PORT-BUSY",
         zh: "可能写错了；错误码形如 SL-PORT-BUSY",

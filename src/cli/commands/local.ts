@@ -103,8 +103,8 @@ function startedByHand(): StormLabError {
     what: { en: "local-worker was started by hand", zh: "local-worker 是手工启动的" },
     why: { en: "only storm-lab local can start and control it", zh: "只有 storm-lab local 能启动和控制它" },
     hint: {
-      en: "to run a topology in several workers, add --workers 2 to the command local",
-      zh: "要用多个 worker 运行 topology，给 local 命令加上 --workers 2",
+      en: "to run a topology in several workers: storm-lab local TOPOLOGY.ts --workers 2",
+      zh: "用多个 worker 运行 topology：storm-lab local TOPOLOGY.ts --workers 2",
     },
     exitCode: exitCodes.usage,
   });

@@ -17,7 +17,10 @@ export function inTheWay(path: string): StormLabError {
     code: "SL-BUNDLE-EXISTS",
     what: { en: `${path} is there already`, zh: `${path} 已经存在` },
     why: { en: "bundle overwrites nothing", zh: "bundle 不会覆盖任何东西" },
-    hint: { en: "name another place, or move it away", zh: "换一个位置，或把它移走" },
+    hint: {
+      en: "move it away; or give export another file name, or import another --dir",
+      zh: "把它移走；或给 export 换一个文件名，给 import 换一个 --dir",
+    },
     exitCode: exitCodes.conflict,
   });
 }

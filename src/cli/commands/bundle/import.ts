@@ -93,10 +93,10 @@ function isEmpty(folder: string): boolean {
   }
 }
 
-function unreadable(file: string, error: Error): StormLabError {
+function unreadable(file: string, error: NodeJS.ErrnoException): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-DAMAGED",
-    what: `${file} cannot be read: ${error.message}`,
+    what: `${file} cannot be read (${error.code})`,
     why: "it is not there, is a folder, or belongs to somebody else",
     hint: "give the path of the archive that bundle export wrote",
     exitCode: exitCodes.usage,

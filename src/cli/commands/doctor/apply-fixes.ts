@@ -68,7 +68,7 @@ function needsYes(): StormLabError {
     code: "SL-CONFIRM",
     what: "doctor --fix needs a terminal for its questions",
     why: "storm-lab changes things only when you agree",
-    hint: "storm-lab doctor --fix --yes",
+    hint: "add --yes to the same command",
     exitCode: exitCodes.usage,
   });
 }

@@ -33,14 +33,14 @@ export async function absentPrograms(runtime: Runtime, lab: Lab): Promise<string
 export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void> {
   const absent = await absentPrograms(runtime, lab);
   if (absent.length === 0) return;
-  const install = lab.in === "java" ? `apt-get install openjdk-${javaMin}-jdk-headless maven` : "apt-get install";
+  const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
   throw new StormLabError({
     code: "SL-LAB-NEEDS",
     what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
     why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
     hint: {
-      en: `install it, for example with ${install}, and start the lab again`,
-      zh: `安装它（例如用 ${install}），再重新开始实验`,
+      en: `sudo apt-get install ${packages}   then the same command again`,
+      zh: `sudo apt-get install ${packages}   然后再运行同一条命令`,
     },
     exitCode: exitCodes.preflight,
   });

@@ -117,7 +117,7 @@ function noAnswer(answer: string, { step }: LabSession): StormLabError {
         ? "this step asks for no prediction"
         : answer === ""
           ? "this step asks for your prediction"
-          : `${answer} is not one of the answers ${choices}`,
+          : `"${answer}" is not one of the answers ${choices}`,
     why:
       choices === ""
         ? "only some steps of a lab ask for one"

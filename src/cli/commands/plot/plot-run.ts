@@ -50,10 +50,13 @@ function wrongOption(option: string, value: string, example: string): StormLabEr
   return new StormLabError({
     code: "SL-USAGE",
     what: { en: `${option} cannot be ${value}`, zh: `${option} 不能是 ${value}` },
-    why: {
-      en: "the file must end in .png or .svg and be writable, and the minutes must be a number above 0",
-      zh: "文件必须以 .png 或 .svg 结尾并且可写，分钟数必须大于 0",
-    },
+    why:
+      option === "--file"
+        ? {
+            en: "the file must end in .png or .svg, and its folder must be writable",
+            zh: "文件必须以 .png 或 .svg 结尾，所在的文件夹必须可写",
+          }
+        : { en: "the minutes must be a number above 0", zh: "分钟数必须大于 0" },
     hint: { en: `write it like this: ${option} ${example}`, zh: `这样写：${option} ${example}` },
     exitCode: exitCodes.usage,
   });
@@ -62,7 +65,7 @@ function wrongOption(option: string, value: string, example: string): StormLabEr
 function noCurves(name: string): StormLabError {
   return new StormLabError({
     code: "SL-PLOT-NOTHING",
-    what: { en: `there are no curves of ${name}`, zh: `没有 ${name} 的曲线` },
+    what: { en: `there are no curves of the topology "${name}"`, zh: `没有 topology “${name}” 的曲线` },
     why: {
       en: "no topology of that name has reported numbers in the last hour, or since the ui daemon started",
       zh: "最近一小时内（或 UI 守护进程启动以来）没有这个名字的 topology 报告过数字",
