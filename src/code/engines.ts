@@ -185,8 +185,8 @@ function lacks(id: string, sourceId: string, name: Text, why: Text): StormLabErr
     },
     why,
     hint: {
-      en: "use another grouping, or submit it to a cluster of storm-lab's own; docs/engines.md tells what works where",
-      zh: "换一种 grouping，或提交到 storm-lab 自己的集群；各引擎支持的功能见 docs/engines.md",
+      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; docs/engines.md tells what works where",
+      zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；各引擎支持的功能见 docs/engines.md",
     },
     exitCode: exitCodes.unsupported,
   });

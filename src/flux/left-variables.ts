@@ -29,13 +29,17 @@ export function leftVariables(
 export function unfilledVariable(place: string, name: string): StormLabError {
   const inEnvironment = name.startsWith(environmentPrefix);
   const option = inEnvironment ? "--env-filter" : "--filter FILE.properties";
+  const line = inEnvironment ? `export ${name.slice(environmentPrefix.length)}=VALUE` : `${name}=VALUE`;
   return new StormLabError({
     code: "SL-FLUX-VARIABLE",
     what: { en: `${place} \${${name}} has no value`, zh: `${place} \${${name}} 没有值` },
     why: inEnvironment
       ? { en: "variables of the environment are filled in with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
       : { en: "its value comes from the file that --filter names", zh: "它的值来自 --filter 指定的文件" },
-    hint: { en: `add ${option} behind the YAML file`, zh: `在 YAML 文件后面加上 ${option}` },
+    hint: {
+      en: `add ${option} behind the YAML file, and ${inEnvironment ? "first type" : "write into FILE.properties"}: ${line}`,
+      zh: `在 YAML 文件后面加上 ${option}，并${inEnvironment ? "先输入" : "在 FILE.properties 里写上"}：${line}`,
+    },
     exitCode: exitCodes.usage,
   });
 }

@@ -42,12 +42,17 @@ async function readFilter(
 function unknownWord(word: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-ARGUMENT",
-    what: { en: `a YAML topology does not know ${word}`, zh: `YAML topology 不认识 ${word}` },
+    what: /^(-f|--filter)$/.test(word)
+      ? { en: `${word} has no file after it`, zh: `${word} 后面没有文件` }
+      : { en: `a YAML topology does not know "${word}"`, zh: `YAML topology 不认识 "${word}"` },
     why: {
       en: "a YAML file takes no arguments; Flux's options are --filter FILE and --env-filter",
       zh: "YAML 文件不接受参数；Flux 的选项是 --filter FILE 和 --env-filter",
     },
-    hint: { en: `leave ${word} out`, zh: `去掉 ${word}` },
+    hint: {
+      en: `leave "${word}" out, or write an option as shown above`,
+      zh: `去掉 "${word}"，或按上面的写法给出选项`,
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -58,8 +63,8 @@ function noFilter(path: string): StormLabError {
     what: { en: `there is no file ${path} to filter with`, zh: `--filter 指定的文件 ${path} 不存在` },
     why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
     hint: {
-      en: "give a file with lines such as   kafka.topic=words",
-      zh: "给出一个文件，每行形如   kafka.topic=words",
+      en: "correct the path after --filter, or make this file, with lines such as   kafka.topic=words",
+      zh: "改正 --filter 后面的路径，或创建这个文件，每行形如   kafka.topic=words",
     },
     exitCode: exitCodes.usage,
   });

@@ -134,7 +134,7 @@ function asError(thrown: unknown): StormLabError {
     code: "SL-BUG",
     what,
     why: "this is a mistake in storm-lab",
-    hint: "run the command again with --verbose",
+    hint: "run the command again with --verbose, and report what it prints",
     cause: thrown,
   });
 }

@@ -108,8 +108,8 @@ export function noise(name: ProcessName, text: string, reason: string): StormLab
       zh: `它的标准输出只能用于协议（${reason}）`,
     },
     hint: {
-      en: `print to standard error, or send a log message; try: storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
-      zh: `打印到标准错误，或用协议写日志；试试：storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
     },
     exitCode: exitCodes.refused,
   });
@@ -123,7 +123,10 @@ export function noHandshake(name: ProcessName, got: string): StormLabError {
       en: 'a component must answer the first message with {"pid": …}',
       zh: '组件收到第一条消息后，必须先回答 {"pid": …}',
     },
-    hint: `storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+    hint: {
+      en: `in the folder of the topology's file: storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+    },
     exitCode: exitCodes.refused,
   });
 }
@@ -143,7 +146,7 @@ export function unknownSerializer(className: string): StormLabError {
     code: "SL-MULTILANG-SERIALIZER",
     what: `topology.multilang.serializer is ${className}, but storm-lab does not know this class`,
     why: "storm-lab supports JSON, the default, and any class named MessagePackSerializer",
-    hint: "remove the key",
+    hint: "remove topology.multilang.serializer from the conf, and let the script speak JSON",
     exitCode: exitCodes.usage,
   });
 }

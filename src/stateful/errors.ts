@@ -6,7 +6,7 @@ export function wrongWindow(what: string): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW",
     what,
-    why: "a window's length and slide are numbers of tuples or durations; they must be whole numbers above 0",
+    why: "a windowed bolt needs a window; its length and slide are numbers of tuples or durations, and must be whole numbers above 0",
     hint: "give the bolt a window such as .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
     exitCode: exitCodes.usage,
   });
@@ -45,7 +45,7 @@ export function lateWithoutTime(): StormLabError {
 export function wrongTimestamp(component: string, got: unknown): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW-TIMESTAMP",
-    what: `the time of a tuple of ${component} is ${String(got)}`,
+    what: `the time of a tuple of "${component}" is ${String(got)}`,
     why: "a window by event time needs the time of each tuple in milliseconds, as Date.now() returns it",
     hint: "name the right field in withTimestampField, or let withTimestampExtractor return a number",
     exitCode: exitCodes.refused,

@@ -15,7 +15,7 @@ export function brokenLink(peer: number, address: string, cause: unknown): Storm
     code: "SL-TRANSPORT-LINK",
     what: `The link to worker ${peer} at ${address} cannot send: ${messageOf(cause)}.`,
     why: "The address is wrong, or the messaging library has failed.",
-    hint: "If this repeats, kill this worker: its supervisor starts it again.",
+    hint: "If this repeats, kill the workers; their supervisors start them again: storm-lab fault kill worker",
     cause,
   });
 }
@@ -25,7 +25,7 @@ export function zeromqUnavailable(cause: unknown): StormLabError {
     code: "SL-ZEROMQ-LOAD",
     what: `ZeroMQ's native part cannot be loaded: ${messageOf(cause)}.`,
     why: "It is not built for this platform, the file is missing, or it needs a newer C library.",
-    hint: "Run on Linux with glibc 2.25 or newer (or macOS), or keep the topology in one worker, which needs no ZeroMQ.",
+    hint: "Run on Linux with glibc 2.25 or newer (or macOS), or set topology.workers to 1: one worker needs no ZeroMQ.",
     exitCode: exitCodes.unsupported,
     cause,
   });

@@ -215,7 +215,7 @@ function replaced(path: string): StormLabError {
     code: "SL-TRIDENT-COORDINATOR",
     what: `another Trident coordinator has taken over the stream at ${path} in ZooKeeper`,
     why: "nimbus has moved the tasks of this worker, or two topologies have a stream with the same name",
-    hint: "give each newStream a different name",
+    hint: "if two topologies share this name, change it in one newStream; after a move you need not do anything",
     exitCode: exitCodes.refused,
   });
 }

@@ -74,7 +74,9 @@ export class TridentTopology {
   merge<F extends string>(first: Stream<F>, ...others: readonly Stream[]): Stream<F> {
     const flows: [Flow, ...Flow[]] = [first.flow, ...others.map(({ flow }) => flow)];
     const fields = first.getOutputFields();
-    for (const { node } of flows) if (node.fields.length !== fields.length) throw unlike(fields, node.fields);
+    const other = flows.find(({ node }) => node.fields.length !== fields.length)?.node.fields;
+    if (other !== undefined)
+      throw unlike(`merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`);
     const inputs = flows.map((flow) => select(flow, flow.node.fields));
     return new Stream(follow(flows, { fields, make: () => new ProjectStep(inputs) }));
   }
@@ -91,10 +93,7 @@ export class TridentTopology {
     const keyLength = parts[0]?.side.key.indexes.length ?? 0;
     const given = parts.reduce((sum, { side }) => sum + side.rest.indexes.length, keyLength);
     if (fields.length !== given)
-      throw unlike(
-        fields,
-        parts.flatMap(({ flow }) => flow.node.fields),
-      );
+      throw unlike(`join makes ${given} field(s), but its output fields are (${fields.join(", ")})`);
     const flows = parts.map(({ flow }) => flow) as [Flow, ...Flow[]];
     return new Stream(follow(flows, { fields, make: () => new JoinStep(parts.map(({ side }) => side)) }));
   }
@@ -137,12 +136,12 @@ function badStreamId(streamId: string): StormLabError {
   });
 }
 
-function unlike(first: readonly string[], second: readonly string[]): StormLabError {
+function unlike(what: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-FIELD",
-    what: `streams with the fields ${first.join(", ")} and ${second.join(", ")} do not fit together`,
+    what,
     why: "merged streams must have the same number of fields; a join names its key once, then all other fields",
-    hint: "use project on the streams first, or correct the names",
+    hint: "drop fields with project first, or give the join one output name for each field",
     exitCode: exitCodes.usage,
   });
 }
@@ -150,7 +149,7 @@ function unlike(first: readonly string[], second: readonly string[]): StormLabEr
 function noAnswer(functionName: string, ends: number): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-ANSWER",
-    what: `the stream of the DRPC function ${functionName} has ${ends} ends`,
+    what: `the stream of the DRPC function "${functionName}" has ${ends} ends`,
     why: "it must have one end, which gives the answer to a call",
     hint: "merge the ends, or remove those that nobody needs",
     exitCode: exitCodes.usage,

@@ -159,7 +159,7 @@ function ranItself(path: string): StormLabError {
 
 function noTopology(what: string, why: string): StormLabError {
   const hint =
-    'end the file with: export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
+    'give the file one default export, such as: export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
   return new StormLabError({ code: "SL-TOPOLOGY-EXPORT", what, why, hint, exitCode: exitCodes.usage });
 }
 

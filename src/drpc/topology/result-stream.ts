@@ -27,7 +27,7 @@ export function resultStreamOf(functionName: string, lastBolt: IRichBolt | undef
 function noBolt(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-EMPTY",
-    what: `the DRPC function ${functionName} has no bolt`,
+    what: `the DRPC function "${functionName}" has no bolt`,
     why: "without a bolt nobody answers its calls",
     hint: "add your bolt before you create the topology: builder.addBolt(new MyBolt())",
     exitCode: exitCodes.usage,
@@ -38,7 +38,7 @@ function noResult(functionName: string, declared: readonly DeclaredStream[]): St
   const found = declared.map(({ id, fields }) => `${id} (${fields.join(", ")})`).join(", ");
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-RESULT",
-    what: `the last bolt of the DRPC function ${functionName} declares ${found === "" ? "no stream" : found}`,
+    what: `the last bolt of the DRPC function "${functionName}" declares ${found === "" ? "no stream" : found}`,
     why: "it must declare exactly one stream with two fields: the request id, then the result",
     hint: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
     exitCode: exitCodes.usage,
@@ -48,7 +48,7 @@ function noResult(functionName: string, declared: readonly DeclaredStream[]): St
 export function noBoltGiven(functionName: string, given: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-BOLT",
-    what: `addBolt of the DRPC function ${functionName} got ${given}`,
+    what: `addBolt of the DRPC function "${functionName}" got ${given}`,
     why: "a bolt must extend BaseBasicBolt, BaseRichBolt or BaseBatchBolt",
     hint: "pass an object, new MyBolt(), or a function that makes one",
     exitCode: exitCodes.usage,

@@ -14,7 +14,7 @@ export function readSettings(conf: Conf) {
 export function noServers(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-SERVERS",
-    what: `the spout of the DRPC function ${functionName} has no server to fetch calls from`,
+    what: `the spout of the DRPC function "${functionName}" has no server to fetch calls from`,
     why: "No DRPC servers configured for topology: drpc.servers is set neither in its conf nor in storm.yaml",
     hint: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
     exitCode: exitCodes.usage,

@@ -210,7 +210,7 @@ function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly 
 function writtenByCalls(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-GUARANTEE",
-    what: `the stream of the DRPC function ${functionName} writes a state`,
+    what: `the stream of the DRPC function "${functionName}" writes a state`,
     why: "calls have no order for the commits, and a failed call is not repeated",
     hint: "write the state from a stream of newStream, and read it with stateQuery",
     exitCode: exitCodes.usage,

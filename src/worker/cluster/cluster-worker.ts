@@ -354,7 +354,9 @@ export class ClusterWorker {
         ? `port ${port} is taken by ${holder ?? "another program"}`
         : `the worker cannot listen on port ${port}: ${error.code}`,
       why: "a worker listens on the port of its slot",
-      hint: "end that program; the supervisor then starts the worker again",
+      hint: isTaken
+        ? "end that program; the supervisor then starts the worker again"
+        : "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
       retriable: true,
       cause: error,
     });

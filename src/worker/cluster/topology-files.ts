@@ -29,7 +29,7 @@ export async function readTopologyFiles(runtime: Runtime, directory: string): Pr
       code: "SL-WORKER-CODE",
       what: `the topology's files in ${directory} cannot be read: ${messageOf(error)}`,
       why: "the supervisor has not downloaded them, or somebody has changed them",
-      hint: "stop the supervisor, remove the folder, and start the supervisor: it downloads the files again",
+      hint: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
       exitCode: exitCodes.refused,
       cause: error,
     });

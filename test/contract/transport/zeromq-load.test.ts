@@ -46,7 +46,7 @@ test("without the package both ends of a link say what is wrong and what to do",
       "SL-ZEROMQ-LOAD",
       "ZeroMQ's native part cannot be loaded: no build for this platform.",
       "It is not built for this platform, the file is missing, or it needs a newer C library.",
-      "Run on Linux with glibc 2.25 or newer (or macOS), or keep the topology in one worker, which needs no ZeroMQ.",
+      "Run on Linux with glibc 2.25 or newer (or macOS), or set topology.workers to 1: one worker needs no ZeroMQ.",
       10,
     ]);
   }

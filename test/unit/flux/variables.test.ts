@@ -67,7 +67,7 @@ describe("variables of a Flux file", () => {
     const files = { "topology.yaml": "name: a" };
     assert.match(
       (await refusal(readFiles(files, { args: ["--input", "x"] }))).join(),
-      /SL-TOPOLOGY-ARGUMENT.* --input/,
+      /SL-TOPOLOGY-ARGUMENT.* "--input"/,
     );
     assert.match((await refusal(readFiles(files, { args: ["--filter"] }))).join(), /SL-TOPOLOGY-ARGUMENT.* --filter/);
     assert.match((await refusal(readFiles(files, { args: ["--filter", "away"] }))).join(), /SL-FLUX-VARIABLE.*away/);
