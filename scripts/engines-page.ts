@@ -64,6 +64,7 @@ web page mark such workers with \`(Java)\`.
   know the password of their topology. Supervisors compute it from the cluster's password ([security](security.md)).
 - A slow bolt holds its spout back, also from another worker: that is Storm's own back-pressure.
 - The first worker on a machine leaves an archive of Storm's classes (54 MB) beside Storm's jars. Later workers start sooner with it.
+  An archive that \`JAVA_TOOL_OPTIONS\` names is used instead.
 - \`submit\` refuses a jar if any class needs a newer Java than the nodes have. It skips \`META-INF/versions\` and \`module-info\`.
 - Nimbus deletes the jar of a topology that it refuses. Storm's client leaves the blobs of \`--jars\` if the topology was too large.
 - Metrics consumers (\`conf.registerMetricsConsumer\`) get the topology's metrics.

@@ -22,6 +22,8 @@ export function classArchive(runtime: Runtime, storm: string): (javaHome: string
   /** A process tries each archive once. */
   const tried = new Set<string>();
   return async (javaHome) => {
+    // Options on the command line would override the archive that the user has named.
+    if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:SharedArchiveFile=")) return [];
     // An update of Java keeps its folder.
     const modules = await fs.stat(`${javaHome}/lib/modules`);
     const ofJava = createHash("sha1").update(`${javaHome} ${modules?.size} ${modules?.modifiedMs}`).digest("hex");
