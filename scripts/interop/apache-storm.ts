@@ -65,8 +65,20 @@ export async function prepareApacheStorm(options: ApacheStormOptions): Promise<A
 
 const smallJvm = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
 
-/** Lines of storm.yaml. An idle bolt sleeps at once, and leaves the core to the other processes. */
-export const sleepingBolts = { "topology.bolt.wait.progressive.level2.count": 0 };
+/** Starting Log4j is most of what Storm's LogWriter does. With this, it passes what the worker prints on to the supervisor's log. */
+const plainLogger = [
+  "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
+  "-Dlog4j2.simplelogLevel=INFO",
+];
+
+/** Lines of storm.yaml for workers that leave the cores to the other processes. Storm wakes each idle executor every millisecond. */
+export const smallWorkers = {
+  "worker.childopts": smallJvm.join(" "),
+  "topology.worker.logwriter.childopts": [...smallJvm, ...plainLogger].join(" "),
+  "topology.bolt.wait.progressive.level2.count": 0,
+  "topology.bolt.wait.progressive.level3.sleep.millis": 10,
+  "topology.spout.wait.progressive.level3.sleep.millis": 5,
+};
 
 const workerLogging = `<configuration><appenders>
 <File name="WORKER" fileName="\${sys:workers.artifacts}/\${sys:storm.id}/\${sys:worker.port}/worker.log">
@@ -85,13 +97,7 @@ function stormYaml(options: ApacheStormOptions, log4j: string): string {
     "storm.local.hostname": options.hostName,
     "storm.local.dir": join(options.folder, "local"),
     "storm.log4j2.conf.dir": log4j,
-    ...(options.jvm === "stock"
-      ? {}
-      : {
-          "worker.childopts": smallJvm.join(" "),
-          "topology.worker.logwriter.childopts": smallJvm.join(" "),
-          ...sleepingBolts,
-        }),
+    ...(options.jvm === "stock" ? {} : smallWorkers),
     ...options.conf,
   };
   return `${Object.entries(lines)

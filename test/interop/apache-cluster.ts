@@ -13,6 +13,7 @@ import {
   temporaryDirectory,
 } from "../kit/index.ts";
 import { endingWorkers } from "./apache-workers.ts";
+import { useClassArchive } from "./shared-storm.ts";
 
 const host = "127.0.0.1";
 const stepMs = 120_000;
@@ -31,6 +32,7 @@ export class ApacheCluster implements AsyncDisposable {
 
   /** `conf` holds further lines of storm.yaml. `version` is the version of Apache Storm. Without it, all tests use the same one. */
   static async start(conf: Readonly<Record<string, unknown>> = {}, version?: string): Promise<ApacheCluster> {
+    if (version === undefined) await useClassArchive();
     const [thriftPort = 0, supervisorPort = 0, slot = 0] = await freePorts(3);
     const cluster = new ApacheCluster(await temporaryDirectory(), thriftPort);
     try {

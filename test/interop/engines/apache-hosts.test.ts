@@ -9,7 +9,7 @@ import { hostUser, type SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/steering.ts";
 import { eventually, outputOf, repositoryRoot } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { quickJava } from "./engine.ts";
+import { quickHosts, quickJava } from "./engine.ts";
 
 /** `migrate` takes the longest: it starts all daemons and all workers anew. */
 const patienceMs = 400_000;
@@ -28,7 +28,7 @@ const lastResults =
 describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped, timeout: 1_500_000 }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startKnownHosts();
+    lab = await startKnownHosts(quickHosts);
     await writeClusterFile(lab, plan);
   });
   after(() => lab?.[Symbol.asyncDispose]());

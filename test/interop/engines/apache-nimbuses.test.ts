@@ -9,7 +9,7 @@ import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/steering.ts";
 import { eventually, outputOf, repositoryRoot } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { quickJava } from "./engine.ts";
+import { quickHosts, quickJava } from "./engine.ts";
 
 const patienceMs = 170_000;
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
@@ -24,7 +24,7 @@ const noLeader = 4;
 describe("two nimbuses of Apache Storm's", { skip: interopSkipped, timeout: 900_000 }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startKnownHosts();
+    lab = await startKnownHosts(quickHosts);
     await writeClusterFile(lab, plan);
   });
   after(() => lab?.[Symbol.asyncDispose]());

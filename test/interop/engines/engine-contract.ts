@@ -29,7 +29,7 @@ export function describeEngine(name: string, plan: string, further: typeof cases
   describe(name, { skip: interopSkipped, timeout: suiteMs }, () => {
     let engine: Engine;
     before(async () => {
-      engine = await Engine.start(plan);
+      engine = await Engine.start(plan, { getsStorm: !plan.includes("engine: apache-storm") });
     });
     after(() => engine?.lab[Symbol.asyncDispose]());
     for (const [promise, holds] of Object.entries({ ...cases, ...further })) test(promise, () => holds(engine));

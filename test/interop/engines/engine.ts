@@ -1,10 +1,11 @@
 /** A cluster for the engine contract. Whichever engine it has, storm-lab's own commands make, manage and examine it. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { sleepingBolts } from "../../../scripts/interop/apache-storm.ts";
+import { smallWorkers } from "../../../scripts/interop/apache-storm.ts";
 import { type Feature, features } from "../../../src/code/index.ts";
 import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
 import { eventually, type RunningProcess } from "../../kit/index.ts";
+import { shareStorm } from "../shared-storm.ts";
 
 /** The time for one step on a machine that is busy with another cluster. */
 export const stepMs = 180_000;
@@ -12,12 +13,19 @@ export const stepMs = 180_000;
 const upMs = 240_000;
 
 /** Lines of a cluster.yaml. Many Java processes run on a small machine, so they start quickly instead of running fast. */
-export const quickJava = ["nimbus", "supervisor", "worker"].reduce(
-  (lines, daemon) => `${lines}  ${daemon}.childopts: -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1\n`,
-  `storm:\n${Object.entries(sleepingBolts)
-    .map(([key, value]) => `  ${key}: ${value}\n`)
-    .join("")}`,
-);
+export const quickJava = Object.entries({
+  ...smallWorkers,
+  "nimbus.childopts": smallWorkers["worker.childopts"],
+  "supervisor.childopts": smallWorkers["worker.childopts"],
+  // These periods are those of a classroom, also where the timeouts are Storm's. Workers would write their results only once a minute.
+  "nimbus.monitor.freq.secs": 1,
+  "supervisor.monitor.frequency.secs": 1,
+  "executor.metrics.frequency.secs": 2,
+  "task.refresh.poll.secs": 2,
+}).reduce((lines, [key, value]) => `${lines}  ${key}: ${value}\n`, "storm:\n");
+
+/** Apache's programs are large, so these hosts do not renew their SSH keys after each megabyte. The tests of test/hosts cover that. */
+export const quickHosts = { setUp: "sed -i /^RekeyLimit/d /run/sshd_config" };
 
 export interface Listed {
   readonly name: string;
@@ -40,11 +48,12 @@ export class Engine {
     this.isApacheStorm = isApacheStorm;
   }
 
-  /** `plan` is the text of the cluster.yaml. */
-  static async start(plan: string): Promise<Engine> {
+  /** `plan` is the text of the cluster.yaml. `getsStorm`: storm-lab downloads Apache Storm, and makes its own archive of the classes. */
+  static async start(plan: string, { getsStorm = false } = {}): Promise<Engine> {
     const lab = await clusterHome();
     const engine = new Engine(lab, plan.includes("engine: apache-storm"));
     try {
+      if (!getsStorm) await shareStorm(lab.home);
       await writeFile(engine.path("plan.yaml"), plan);
       await engine.run(["up", "--file", engine.path("plan.yaml"), "--ports", "free"], { withinMs: upMs });
       await lab.processes();

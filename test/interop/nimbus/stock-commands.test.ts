@@ -11,6 +11,7 @@ import { NimbusProcess } from "../../e2e/nimbus-process.ts";
 import { ZooKeeperProcess } from "../../e2e/zookeeper-process.ts";
 import { eventually, repositoryRoot, startProcess, temporaryDirectory, wordCountThrift } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
+import { useClassArchive } from "../shared-storm.ts";
 
 const stepMs = 120_000;
 const payload = "storm:word";
@@ -25,12 +26,13 @@ async function java(nimbus: NimbusProcess, ...args: string[]): Promise<string> {
   const jars = [join(await apacheStormJars(), "*"), join(await apacheStormCommandJars(), "*")].join(":");
   const options = [`nimbus.seeds=["127.0.0.1"]`, `nimbus.thrift.port=${nimbus.port}`].map(encodeURIComponent).join(",");
   const words = ["-Dstorm.conf.file=", `-Dstorm.options=${options}`, `-Dstorm.jar=${nimbus.config}`];
-  await using child = startProcess("java", [...words, "-XX:TieredStopAtLevel=1", "-cp", jars, ...args]);
+  await using child = startProcess("java", [...words, "-cp", jars, ...args]);
   const { code } = await child.exit(stepMs);
   return `${child.stdout}${child.stderr}exit ${code}`;
 }
 
 test("Storm's list, kill, rebalance and the others work against our nimbus", { skip: interopSkipped }, async () => {
+  await useClassArchive();
   await using folder = await temporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, ["clientPortAddress=127.0.0.1", "admin.enableServer=false"]);
   await using _zk = await zookeeper.serving();

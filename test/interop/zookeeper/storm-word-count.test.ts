@@ -18,6 +18,7 @@ import { runtime } from "../../contract/zookeeper/world.ts";
 import { eventually, freePorts, type RunningProcess, startProcess, temporaryDirectory } from "../../kit/index.ts";
 import { endingWorkers, workerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
+import { useClassArchive } from "../shared-storm.ts";
 import { wordCountJar } from "../word-count-jar.ts";
 
 /** The limit for each step. Three JVMs start on a machine that may be busy. */
@@ -128,6 +129,7 @@ test("Apache Storm counts words while our ensemble loses its leader", {
   skip: interopSkipped,
   timeout: wholeMs,
 }, async () => {
+  await useClassArchive();
   await using directory = await temporaryDirectory();
   const [zooKeeperPort = 0, thriftPort = 0, supervisorPort = 0, slot = 0] = await freePorts(4);
   const home = directory.join("home");
