@@ -101,7 +101,7 @@ function bits(value: number, width: number): string {
 function notAWord(typed: string): StormLabError {
   return new StormLabError({
     code: "SL-CLASS-WORD",
-    what: { en: `${typed} is not the word of a class`, zh: `${typed} 不是课堂口令` },
+    what: { en: `"${typed}" is not the word of a class`, zh: `“${typed}”不是课堂口令` },
     why: {
       en: "a letter is wrong, missing or in the wrong place",
       zh: "有字母写错、漏掉或换了位置",

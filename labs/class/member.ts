@@ -305,7 +305,7 @@ function refusedError(why: Refusal, name: string): StormLabError {
   return new StormLabError({
     code: "SL-CLASS-REFUSED",
     what: {
-      name: { en: `the name ${name} is taken, or empty`, zh: `名字 ${name} 已被占用，或为空` },
+      name: { en: `the name "${name}" is taken, or empty`, zh: `名字“${name}”已被占用，或为空` },
       full: { en: "the class is full", zh: "课堂人数已满" },
       address: { en: "too many students have joined from your address", zh: "从你的地址加入的学生太多了" },
       unknown: { en: "the class does not know you", zh: "课堂里没有你的记录" },

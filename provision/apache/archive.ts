@@ -104,8 +104,8 @@ function wrong(software: ApacheSoftware, why: Text, hint?: string): StormLabErro
     what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },
     why,
     hint: hint ?? {
-      en: "check its path or URL, or download the archive again from Apache, with its .sha512 and .asc",
-      zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，以及它的 .sha512 和 .asc",
+      en: "check its path or URL, or download the archive again from Apache, and put its .sha512, its .asc and KEYS beside it",
+      zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，并把它的 .sha512、.asc 和 KEYS 放在旁边",
     },
     exitCode: exitCodes.preflight,
   });

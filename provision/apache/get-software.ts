@@ -52,8 +52,8 @@ export function notThere(software: ApacheSoftware, nodes: readonly string[] = []
     what: { en: `${title} is missing${on}`, zh: `${onInChinese}没有 ${title}` },
     why: { en: `${software.home}/lib is not a folder`, zh: `${software.home}/lib 不是文件夹` },
     hint: {
-      en: "name a version, the path or URL of Apache's archive, or its folder: below apache: in cluster.yaml, or with --storm-home",
-      zh: "在 cluster.yaml 的 apache: 下或用 --storm-home 指定：版本号（例如 2.8.3）、Apache 压缩包的路径或 URL，或解压后的文件夹",
+      en: "name a version, or Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home",
+      zh: "指定版本号、Apache 压缩包或解压后的文件夹：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home",
     },
     exitCode: exitCodes.preflight,
   });

@@ -137,8 +137,8 @@ function mavenFailed(software: ApacheSoftware, run: ToolRun | null): StormLabErr
     what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
     why: mavenSays(run),
     hint: {
-      en: `${first}, or name Apache's archive or its folder: below apache: in cluster.yaml, or with --storm-home`,
-      zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：在 cluster.yaml 的 apache: 下，或用 --storm-home`,
+      en: `${first}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
+      zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
     },
     exitCode: exitCodes.preflight,
   });

@@ -241,7 +241,7 @@ function part<T extends z.ZodRawShape>(shape: T) {
 function objectError(issue: { readonly code?: string; readonly keys?: readonly string[] }): string {
   if (issue.code !== "unrecognized_keys") return mapping;
   const keys = (issue.keys ?? []).map((key) => `"${key}"`).join(", ");
-  return said(`has no key ${keys}`, `没有 ${keys} 这个键`);
+  return said(`has the unknown key ${keys}`, `里有未知的键 ${keys}`);
 }
 
 /** Joins both languages in one string, since zod's messages are strings. */

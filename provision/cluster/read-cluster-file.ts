@@ -33,13 +33,7 @@ export async function readClusterFile(runtime: Runtime, file: string): Promise<C
 /** Returns the file's text. Throws SL-CLUSTER-FILE-MISSING. */
 export async function clusterFileContent(runtime: Runtime, file: string): Promise<string> {
   const stat = await runtime.fs.stat(file);
-  if (stat?.kind !== "file")
-    throw missing(
-      file,
-      stat === null
-        ? { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" }
-        : { en: "it is not a file", zh: "它不是文件" },
-    );
+  if (stat?.kind !== "file") throw missing(file, stat !== null);
   return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
 }
 
@@ -52,8 +46,8 @@ function wrong(what: Text): StormLabError {
       zh: "集群文件必须是 YAML，键必须是已知的，值必须符合要求",
     },
     hint: {
-      en: "correct the line; storm-lab init --yes --print   shows a file with every key explained",
-      zh: "改正这一行；storm-lab init --yes --print   打印一份带注释的文件",
+      en: "edit the file as the message above says; storm-lab init --yes --print   shows a file with every key explained",
+      zh: "按上面的说明修改文件；storm-lab init --yes --print   打印一份带注释的文件",
     },
     exitCode: exitCodes.usage,
   });
@@ -63,21 +57,31 @@ function wrongOption(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-FILE",
     what,
-    why: { en: "the command asks for a value that a cluster cannot have", zh: "命令里给的值不能用于集群" },
-    hint: { en: "correct this value, and run the command again", zh: "改正这个值后再运行" },
+    why: {
+      en: "the command sets this key of the cluster file to a value that does not fit",
+      zh: "命令给集群文件的这个键设了不合要求的值",
+    },
+    hint: { en: "run the command again with a value that is allowed above", zh: "换成上面允许的值，再运行这条命令" },
     exitCode: exitCodes.usage,
   });
 }
 
-function missing(file: string, why: Text): StormLabError {
+function missing(file: string, exists: boolean): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-FILE-MISSING",
-    what: { en: `the cluster file ${file} does not exist`, zh: `没有集群文件 ${file}` },
-    why,
-    hint: {
-      en: "storm-lab init   writes one; without --file, up makes a cluster of the default size",
-      zh: "storm-lab init   会写一份；不加 --file 时 up 会创建默认规模的集群",
-    },
+    what: { en: `there is no cluster file ${file}`, zh: `没有集群文件 ${file}` },
+    why: exists
+      ? { en: "it is a folder, or something else that is not a file", zh: "它是文件夹或别的东西，不是文件" }
+      : { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+    hint: exists
+      ? {
+          en: "give the path of the file itself, such as a cluster.yaml",
+          zh: "写出文件本身的路径，例如某个 cluster.yaml",
+        }
+      : {
+          en: "storm-lab init   writes one; without --file, up makes a cluster of the default size",
+          zh: "storm-lab init   会写一份；不加 --file 时 up 会创建默认规模的集群",
+        },
     exitCode: exitCodes.usage,
   });
 }

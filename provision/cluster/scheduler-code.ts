@@ -19,6 +19,7 @@ export async function withScheduler(
     throw refused(
       { en: `the scheduler ${path} cannot be read`, zh: `读不到调度器 ${path}` },
       { en: "the path in --scheduler or storm.scheduler is wrong", zh: "--scheduler 或 storm.scheduler 里的路径不对" },
+      { en: "give the path of your scheduler's .ts or .js file", zh: "写出你的调度器 .ts 或 .js 文件的路径" },
     );
   const imported = /^(?:import|export)\s+(?!type\s)(?:[^"';()]*?\sfrom\s+)?["'](\.[^"']+)["']/m.exec(
     schedulerCode,
@@ -27,14 +28,18 @@ export async function withScheduler(
     throw refused(
       { en: `the scheduler ${path} imports ${imported}`, zh: `调度器 ${path} import 了 ${imported}` },
       { en: "nimbus gets a copy of this one file, and of no other", zh: "nimbus 只得到这一个文件的副本" },
+      {
+        en: `copy the code of ${imported} into it and remove the import`,
+        zh: `把 ${imported} 的代码复制进来并去掉这个 import`,
+      },
     );
   return { ...layout, schedulerCode };
 }
 
-function refused(what: Text, why: Text): StormLabError {
+function refused(what: Text, why: Text, step: Text): StormLabError {
   const hint = {
-    en: "name one file that imports no other file of yours, or go back to Storm's scheduler: storm-lab up --scheduler default",
-    zh: "指定一个不 import 你的其他文件的文件，或换回 Storm 的调度器：storm-lab up --scheduler default",
+    en: `${step.en}, or go back to Storm's scheduler: storm-lab up --scheduler default`,
+    zh: `${step.zh}，或换回 Storm 的调度器：storm-lab up --scheduler default`,
   };
   return new StormLabError({ code: "SL-CLUSTER-SCHEDULER", what, why, hint, exitCode: exitCodes.usage });
 }

@@ -73,10 +73,16 @@ function notOneFile(path: string | null): StormLabError {
             zh: "这个 storm-lab 不是单文件版，无法复制到主机",
           }
         : { en: `the executable ${path} does not exist`, zh: `没有可执行文件 ${path}` },
-    why: {
-      en: "it was installed with npm, or runs from its sources. Hosts need a single file",
-      zh: "它是用 npm 安装的，或直接从源码运行；主机需要单文件版",
-    },
+    why:
+      path !== null
+        ? {
+            en: "STORM_LAB_EXECUTABLE names no file, or the file was removed",
+            zh: "STORM_LAB_EXECUTABLE 指向的不是文件，或文件已被删除",
+          }
+        : {
+            en: "it was installed with npm, or runs from its sources. Hosts need a single file",
+            zh: "它是用 npm 安装的，或直接从源码运行；主机需要单文件版",
+          },
     hint: {
       en: "npm run build:binary   in the sources makes dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
       zh: "在源码中运行 npm run build:binary 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",

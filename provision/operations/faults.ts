@@ -51,8 +51,8 @@ function requireDoors({ software }: ClusterLayout, { hasHosts }: Site, kind: Net
       zh: "storm-lab 只能切断或减慢自己守护进程的连接；对其他程序只能用主机之间的防火墙（partition，target: ssh）",
     },
     hint: {
-      en: "storm-lab fault pause node2   freezes a node: for the others it looks the same",
-      zh: "storm-lab fault pause node2   冻结一个节点：在其他节点看来是一样的",
+      en: "storm-lab fault pause node2   freezes a node: the others get no answer from it, as in a partition",
+      zh: "storm-lab fault pause node2   冻结一个节点：其他节点得不到它的应答，就像网络被切断",
     },
     exitCode: exitCodes.unsupported,
   });

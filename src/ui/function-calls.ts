@@ -29,9 +29,9 @@ export function functionCalls(runtime: Runtime, conf: StormConf) {
 function busy(): StormLabError {
   return new StormLabError({
     code: "SL-UI-BUSY",
-    what: `${waitingMax} calls of functions wait already`,
+    what: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
     why: "the UI is there to try functions out, not to call them by the thousand",
-    hint: "call the DRPC server itself: storm-lab drpc call FUNCTION ARGUMENT   or port 3772",
+    hint: "wait until they end, or call the DRPC server itself: storm-lab drpc call FUNCTION ARGUMENT",
     exitCode: exitCodes.conflict,
   });
 }

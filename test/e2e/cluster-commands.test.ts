@@ -251,7 +251,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
       ],
       ["name: wc\nsuperv", /SL-CLUSTER-FILE .*cluster\.yaml:2/],
       ["name: [", /SL-CLUSTER-FILE .*cluster\.yaml:\d+/],
-      ["nodes: 3\n", /SL-CLUSTER-FILE .*has no key "nodes"/],
+      ["nodes: 3\n", /SL-CLUSTER-FILE .*has the unknown key "nodes"/],
     ] as const) {
       await writeFile(lab.directory.join("cluster.yaml"), text);
       assert.match(await lab.run(["up"], 2), expected);

@@ -89,7 +89,10 @@ export function loopingJumps(address: string): StormLabError {
     code: "SL-HOST-JUMPS",
     what: { en: `the jump hosts for ${address} form a circle`, zh: `${address} 的跳板机形成了循环` },
     why: { en: "each of them can be reached only through another one", zh: "每台跳板机都要经过另一台才能到达" },
-    hint: { en: "correct ProxyJump in ~/.ssh/config", zh: "改正 ~/.ssh/config 里的 ProxyJump" },
+    hint: {
+      en: "in ~/.ssh/config, give the first jump host the line ProxyJump none, above any Host *",
+      zh: "在 ~/.ssh/config 里给第一台跳板机写上 ProxyJump none，放在 Host * 之前",
+    },
     exitCode: exitCodes.access,
   });
 }
@@ -239,13 +242,16 @@ export function refusedBecause(name: string, path: string, reason: string): Stor
     return fileRefused(name, path, {
       why: { en: "the user who logs in there may not write to this folder", zh: "登录的那个用户没有那里的写权限" },
       hint: {
-        en: "log in as another user, or choose another folder on that host",
-        zh: "换一个用户登录，或在那台主机上换一个文件夹",
+        en: "ask the host's administrator to give the folder to this user (chown), or log in as another user",
+        zh: "请那台主机的管理员把这个文件夹交给该用户（chown），或换一个用户登录",
       },
     });
   return fileRefused(name, path, {
     why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
-    hint: { en: "check the folder and the disk of that host", zh: "检查那台主机的文件夹和磁盘" },
+    hint: {
+      en: "on that host, df -h   shows whether the disk is full; then run the command again",
+      zh: "在那台主机上用 df -h   看磁盘是否已满，然后再运行这条命令",
+    },
   });
 }
 
@@ -257,8 +263,8 @@ export function diskFull(name: string, path: string, neededBytes: number, freeBy
       zh: `磁盘满了：需要 ${needed}，只剩 ${left}`,
     },
     hint: {
-      en: "free some space there, or choose another folder on that host",
-      zh: "在那里腾出空间，或在那台主机上换一个文件夹",
+      en: "free some space on that host, then run the command again",
+      zh: "在那台主机上腾出空间，然后再运行这条命令",
     },
   });
 }

@@ -40,8 +40,8 @@ async function makeHome(runtime: Runtime, connection: Connection, home: string):
   throw fileRefused(connection.name, home, {
     why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
     hint: {
-      en: "log in as another user, or choose another folder on that host",
-      zh: "换一个用户登录，或在那台主机上换一个文件夹",
+      en: "set home: in cluster.yaml to a folder that this user may write to, or log in as another user",
+      zh: "把 cluster.yaml 的 home: 改成这个用户有写权限的文件夹，或换一个用户登录",
     },
   });
 }

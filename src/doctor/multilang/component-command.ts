@@ -27,13 +27,13 @@ export async function commandOf(
   const stat = await fs.stat(path);
   if (stat === null) throw noFile(path);
   if (stat.kind === "directory") {
-    if (program.length === 0) throw noProgram(file);
+    if (program.length === 0) throw noProgram(file, true);
     return { words: program, folder: path, role: roleIn(program.join(" ")) };
   }
   const text = new TextDecoder().decode(await fs.readFile(path));
   const own = programs[extname(path)];
   const words = program.length > 0 ? program : own === undefined ? firstLine(text) : [own];
-  if (words.length === 0) throw noProgram(file);
+  if (words.length === 0) throw noProgram(file, false);
   return { words: [...words, basename(path)], folder: dirname(path), role: roleIn(text) };
 }
 
@@ -58,15 +58,20 @@ function noFile(path: string): StormLabError {
   });
 }
 
-function noProgram(file: string): StormLabError {
+function noProgram(file: string, isFolder: boolean): StormLabError {
   return new StormLabError({
     code: "SL-DOCTOR-NO-PROGRAM",
     what: { en: `nothing says which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
-    why: {
-      en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
-      zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
-    },
-    hint: `storm-lab doctor multilang ${shellWord(file)} -- python3`,
+    why: isFolder
+      ? {
+          en: "it is a folder, so the command must name the program and the script in it",
+          zh: "它是文件夹，所以命令里必须写出程序和其中的脚本",
+        }
+      : {
+          en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
+          zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
+        },
+    hint: `storm-lab doctor multilang ${shellWord(file)} -- python3${isFolder ? " SCRIPT" : ""}`,
     exitCode: exitCodes.usage,
   });
 }

@@ -47,13 +47,17 @@ function hostsIn(text: string): string {
       en: "it must be a list of names or addresses with commas, such as node1,student@node2,192.168.1.13:2222",
       zh: "它必须是用逗号隔开的主机名或 IP 地址，例如 node1,student@node2,192.168.1.13:2222",
     },
-    hint: "storm-lab help init",
+    hint: {
+      en: "run the command again with such a list after --hosts",
+      zh: "在 --hosts 后面写上这样的列表，再运行一次",
+    },
     exitCode: exitCodes.usage,
   });
 }
 
 function wholeNumber(flag: string, value: unknown): number {
   if (/^\d{1,6}$/.test(String(value))) return Number(value);
+  const example = `${flag} ${flag === "--ports" ? "free" : 3}`;
   throw new StormLabError({
     code: "SL-USAGE",
     what: { en: `${flag} cannot be ${String(value)}`, zh: `${flag} 不能是 ${String(value)}` },
@@ -64,7 +68,7 @@ function wholeNumber(flag: string, value: unknown): number {
             zh: "它必须是 classic、free，或端口段的起始端口",
           }
         : { en: "it must be a whole number", zh: "它必须是整数" },
-    hint: "storm-lab help init",
+    hint: { en: `run the command again with a value such as ${example}`, zh: `换一个值再运行，例如 ${example}` },
     exitCode: exitCodes.usage,
   });
 }
@@ -73,7 +77,7 @@ function twice(one: string, two: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: { en: `you cannot use ${one} and ${two} together`, zh: `${one} 和 ${two} 不能同时使用` },
-    why: { en: "they answer the same question", zh: "它们回答的是同一个问题" },
+    why: { en: "both decide the same thing, so only one can apply", zh: "它们决定的是同一件事，只能有一个生效" },
     hint: { en: "remove one of them", zh: "去掉其中一个" },
     exitCode: exitCodes.usage,
   });
