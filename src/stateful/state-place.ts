@@ -72,14 +72,14 @@ function jedisAddress(config: string): string {
 function parsed(config: string): unknown {
   try {
     return JSON.parse(config);
-  } catch (cause) {
+  } catch {
+    // The text may hold a password, and the parser's own error quotes it.
     throw new StormLabError({
       code: "SL-STATEFUL-PROVIDER",
-      what: `${configKey} is not JSON: ${config}`,
+      what: `${configKey} is not valid JSON`,
       why: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
       hint: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
       exitCode: exitCodes.usage,
-      cause,
     });
   }
 }

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { inspect } from "node:util";
 import { findState, stateAddress } from "../../../src/stateful/state-place.ts";
 import { MemoryStore } from "../../../src/stateful/state-store.ts";
 import { type TopologyContext, topologyDefaults } from "../../../src/topology/index.ts";
@@ -35,6 +36,10 @@ describe("states are kept", () => {
       code: "SL-STATEFUL-PROVIDER",
     });
     assert.throws(() => address("redis", "{host"), { code: "SL-STATEFUL-PROVIDER" });
+    assert.throws(
+      () => address("redis", '{"password": sesame}'),
+      (error) => !inspect(error).includes("sesame"),
+    );
   });
 });
 
