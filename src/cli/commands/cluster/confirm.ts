@@ -48,7 +48,12 @@ async function answerTo(
   }
 }
 
-export function notAgreed(hint: string | Text): StormLabError {
+export function notAgreed(
+  hint: string | Text = {
+    en: "run the command again and answer y, or add --yes",
+    zh: "再运行一次并回答 y，或加上 --yes",
+  },
+): StormLabError {
   return new StormLabError({
     code: "SL-CONFIRM",
     what: { en: "nothing was changed", zh: "没有做任何改动" },

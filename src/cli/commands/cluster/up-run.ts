@@ -121,7 +121,7 @@ async function askBeforeStops(context: CommandContext, plan: Plan): Promise<void
   if (all.length === 0) return;
   showPlan(context, plan);
   if (await confirm(context, commandSay(context)("goOn"))) return;
-  throw notAgreed({ en: "run the command again and answer y, or add --yes", zh: "再运行一次并回答 y，或加上 --yes" });
+  throw notAgreed();
 }
 
 /**

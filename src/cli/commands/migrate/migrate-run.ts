@@ -108,5 +108,5 @@ function engineNamed(word: string): Engine {
 async function agree(context: CommandContext, name: string, to: Engine): Promise<void> {
   if (!canAsk(context)) throw needsYes([migrateText("summary", { name, engine: titles[to] })]);
   if (await confirm(context, commandSay(context)("goOn"))) return;
-  throw notAgreed({ en: "run the command again and answer y, or add --yes", zh: "再运行一次并回答 y，或加上 --yes" });
+  throw notAgreed();
 }
