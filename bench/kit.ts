@@ -3,15 +3,18 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
+import { describeCommit } from "../scripts/commit.ts";
 
 export function say(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
+/** Returns the first line of each benchmark: the date, the commit, and the machine with its load. */
 export function machine(): string {
   const memoryGib = Math.round(totalmem() / 2 ** 30);
   const load = loadavg()[0]?.toFixed(2);
-  return `Node ${process.version}, ${cpus().length} × ${cpus()[0]?.model ?? "?"}, ${memoryGib} GiB, load ${load}`;
+  const sources = `${new Date().toISOString().slice(0, 10)}, commit ${describeCommit()}`;
+  return `${sources}, Node ${process.version}, ${cpus().length} × ${cpus()[0]?.model ?? "?"}, ${memoryGib} GiB, load ${load}`;
 }
 
 export function median(all: readonly number[]): number {

@@ -1,59 +1,71 @@
 /**
- * `npm run bench -- --check [--record] [NAME …]` checks whether anything has become slower. Each case runs in turns with its bare loop for
- * five rounds, and the median ratio must not be far below the recorded one. `--record` writes the ratios instead.
+ * `npm run bench -- --check [--baseline COMMIT] [NAME …]` checks whether anything has become slower. Each case runs in turns with the same
+ * case of an earlier commit, on the same machine. The default is the commit in bench/check/baseline.json, and `--record` puts the present
+ * one there.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { describeCommit } from "../../scripts/commit.ts";
 import { machine, median, say } from "../kit.ts";
-import { type CheckedCase, checkedCases } from "./cases.ts";
-import { judge } from "./judge.ts";
+import { buildCommit } from "./baseline.ts";
+import { judge, type Verdict } from "./judge.ts";
 import { Rival } from "./rival.ts";
 
-const rounds = 5;
-/** The turns are short, so that both sides have the same machine. Each round has several. */
+/** The arguments of `endless.ts` for each case. */
+const cases: Readonly<Record<string, readonly string[]>> = {
+  "one process": ["1"],
+  "one process, acked": ["1", "--acked"],
+  "two processes": ["2"],
+  "two processes, acked": ["2", "--acked"],
+};
+/** The turns are short, so that both sides have the same machine. */
 const turnMs = 200;
-const turnsPerRound = 4;
-/** Other programs may slow one side for a while, so a slow case is measured again. One that has really become slower is slow each time. */
-const looksMax = 3;
-const warmUpMs = 3000;
-const file = new URL("../recorded-ratios.json", import.meta.url);
+const turns = 9;
+const warmUpMs = 2000;
+const baselineFile = new URL("baseline.json", import.meta.url);
 
 const { values, positionals } = parseArgs({
   args: process.argv.slice(3),
   allowPositionals: true,
-  options: { record: { type: "boolean", default: false } },
+  options: { record: { type: "boolean", default: false }, baseline: { type: "string" } },
 });
-const names = positionals.length === 0 ? Object.keys(checkedCases) : positionals;
+if (values.record) {
+  const commit = describeCommit();
+  if (!/^[0-9a-f]+$/.test(commit)) throw new Error(`the baseline must be a commit, but the sources are ${commit}`);
+  writeFileSync(baselineFile, `${JSON.stringify({ commit }, null, 2)}\n`);
+  say(`the baseline is ${commit} now`);
+  process.exit(0);
+}
+const names = positionals.length === 0 ? Object.keys(cases) : positionals;
+const unknown = names.find((name) => !(name in cases));
+if (unknown !== undefined) throw new Error(`no case is called ${unknown}: ${Object.keys(cases).join(" | ")}`);
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
 
-say(machine());
-const recorded = JSON.parse(readFileSync(file, "utf8")) as Record<string, number>;
+const commit = values.baseline ?? (JSON.parse(readFileSync(baselineFile, "utf8")) as { commit: string }).commit;
+say(`${machine()}, beside commit ${commit}`);
+const scripts = [
+  new URL("endless.ts", import.meta.url),
+  new URL("bench/check/endless.ts", buildCommit(commit)),
+] as const;
 let failed = 0;
 for (const name of names) {
-  const checked = checkedCases[name];
-  if (checked === undefined) throw new Error(`no case is called ${name}: ${Object.keys(checkedCases).join(" | ")}`);
-  let passed = false;
-  for (let look = 0; look < looksMax && !passed; look++) {
-    const ratios = await ratiosOf(checked);
-    if (values.record) recorded[name] = Number(median(ratios).toFixed(3));
-    const verdict = judge(name, median(ratios), recorded[name]);
-    passed = verdict.passed;
-    say(`${verdict.line}   rounds ${ratios.map((ratio) => ratio.toFixed(2)).join(" ")}`);
+  const ratios: number[] = [];
+  let verdict: Verdict | undefined;
+  while (verdict === undefined) {
+    ratios.push(await measurePair(cases[name] ?? []));
+    verdict = judge(name, ratios);
   }
-  if (!passed) failed++;
+  say(verdict.line);
+  if (!verdict.passed) failed++;
 }
-if (values.record) writeFileSync(file, `${JSON.stringify(recorded, null, 2)}\n`);
 say(`${names.length - failed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
-async function ratiosOf({ args, bare }: CheckedCase): Promise<number[]> {
-  using rival = await Rival.start(new URL("endless.ts", import.meta.url), args, warmUpMs);
-  bare(warmUpMs / 3);
+/** Starts both builds anew, and returns the median of the present speed divided by the baseline's. */
+async function measurePair(args: readonly string[]): Promise<number> {
+  using present = await Rival.start(scripts[0], args, warmUpMs);
+  using baseline = await Rival.start(scripts[1], args, warmUpMs);
   const ratios: number[] = [];
-  for (let round = 0; round < rounds; round++) {
-    const turns: number[] = [];
-    for (let turn = 0; turn < turnsPerRound; turn++) turns.push((await rival.run(turnMs)) / bare(turnMs));
-    ratios.push(median(turns));
-  }
-  return ratios;
+  for (let turn = 0; turn < turns; turn++) ratios.push((await present.run(turnMs)) / (await baseline.run(turnMs)));
+  return median(ratios);
 }

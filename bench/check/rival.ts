@@ -29,7 +29,7 @@ export class Rival implements Disposable {
     // The child has its own process group, so that a signal reaches its workers, too.
     const child = spawn(process.execPath, words, { detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] });
     const rival = new Rival(child);
-    process.once("exit", () => rival[Symbol.dispose]());
+    process.once("exit", rival[Symbol.dispose]);
     await rival.message();
     await sleep(warmUpMs);
     rival.signal("SIGSTOP");
@@ -47,9 +47,10 @@ export class Rival implements Disposable {
     return ((after.done - before.done) / (after.atMs - before.atMs)) * 1000;
   }
 
-  [Symbol.dispose](): void {
+  readonly [Symbol.dispose] = (): void => {
+    process.off("exit", this[Symbol.dispose]);
     if (this.child.exitCode === null && this.child.signalCode === null) this.signal("SIGKILL");
-  }
+  };
 
   private async progress(): Promise<Progress> {
     this.child.send("progress");

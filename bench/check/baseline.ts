@@ -1,0 +1,27 @@
+/** Builds an earlier commit, so that it can be measured beside the present sources. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+const root = join(import.meta.dirname, "..", "..");
+
+/**
+ * Returns a temporary folder with the commit's files and its build, made with the packages of this checkout. The folder is removed when
+ * the process ends. Throws if git does not have the commit.
+ */
+export function buildCommit(commit: string): URL {
+  const folder = mkdtempSync(join(tmpdir(), "storm-lab-baseline-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const archive = join(folder, "sources.tar");
+  const git = spawnSync("git", ["archive", "--output", archive, commit], { cwd: root, encoding: "utf8" });
+  if (git.status !== 0)
+    throw new Error(
+      `git cannot export ${commit}: ${git.stderr?.trim()}\nIn a shallow clone, run git fetch --unshallow.`,
+    );
+  execFileSync("tar", ["xf", archive], { cwd: folder });
+  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
+  execFileSync(process.execPath, [join(folder, "scripts", "build.ts")], { cwd: folder });
+  return pathToFileURL(`${folder}/`);
+}
