@@ -14,6 +14,7 @@ import { Nimbus } from "../../src/wire/thrift/index.ts";
 import type { TopologyOptions } from "./options.ts";
 import { patienceMs, type Side, type SideProcess, slots, until, workersOf } from "./side.ts";
 import { topologyJar } from "./topology-jar.ts";
+import { signalProcesses } from "./worker-processes.ts";
 
 const run = promisify(execFile);
 const runtime = realRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
@@ -129,7 +130,8 @@ export class ApacheStorm implements Side {
   async stop(): Promise<void> {
     // The supervisor ends first; otherwise it would replace its workers.
     for (const wanted of ["supervisor", ""]) {
-      for (const { role, pid } of await this.processes()) if (role.includes(wanted)) kill(pid);
+      const chosen = (await this.processes()).filter(({ role }) => role.includes(wanted));
+      signalProcesses(chosen, "SIGKILL");
     }
     await this.parts.zooKeeper.stop();
     await rm(this.parts.folder, { recursive: true, force: true, maxRetries: 5 });
@@ -151,11 +153,3 @@ export class ApacheStorm implements Side {
 }
 
 const outputBytesMax = 16 * 1024 * 1024;
-
-function kill(pid: number): void {
-  try {
-    process.kill(pid, "SIGKILL");
-  } catch {
-    // The process has ended meanwhile.
-  }
-}

@@ -7,10 +7,11 @@ import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
+import { inspect, parseArgs } from "node:util";
 import { apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";
 import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
 import { unpackStormAdapters } from "../../scripts/interop/multilang.ts";
+import { shellWord } from "../../src/base/index.ts";
 import { machine, say } from "../kit.ts";
 import { ApacheStorm } from "./apache-storm.ts";
 import { measureByTurns } from "./by-turns.ts";
@@ -18,6 +19,7 @@ import { type OtherCase, otherCases, type TopologyCase, topologyCases } from "./
 import { type Column, columns, costs, type Entry, table, withOutput } from "./report.ts";
 import type { Side } from "./side.ts";
 import { StormLab } from "./storm-lab.ts";
+import { repeatIfWorkerEnds } from "./worker-processes.ts";
 import { yardsticks } from "./yardsticks.ts";
 
 const command = "npm run bench -- --peer apache-storm";
@@ -64,12 +66,17 @@ const title = `${machine()}, Apache Storm ${apacheStormVersion} on ZooKeeper ${a
 const ended = new Promise<string>((resolve) => {
   for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => resolve(name));
 });
+const givenUp: string[] = [];
 try {
-  const signal = await Promise.race([compare(), ended]);
+  const reason = await Promise.race([compare().catch((error: unknown) => inspect(error)), ended]);
   const text = `${title}\n\n${resultsText()}\n`;
   say(`\n${text}`);
-  if (signal !== undefined) say(`ended by ${signal} before all was measured`);
-  else if (values.only === "" && !values.quick && rounds > 2)
+  if (reason !== undefined) say(`ended before all was measured, by ${reason}`);
+  for (const name of givenUp) say(`not measured, because a worker ended in each attempt: ${name}`);
+  if (reason !== undefined || givenUp.length > 0) {
+    say(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
+    process.exitCode = 1;
+  } else if (values.only === "" && !values.quick && rounds > 2)
     await writeFile(resultsFile, withOutput(await readFile(resultsFile, "utf8"), "Beside Apache Storm", command, text));
 } finally {
   await Promise.allSettled(sides.map((side) => side.stop()));
@@ -92,6 +99,12 @@ async function compare(): Promise<void> {
   for (let round = 0; round < rounds; round++)
     for (const each of others)
       for (const column of each.sides ?? columns.slice(0, 2)) await measureOther(sideOf(column), each, round, column);
+}
+
+function resumeArgs(): string[] {
+  const only = values.only === "" ? [] : ["--only", shellWord(values.only)];
+  const quick = values.quick ? ["--quick"] : [];
+  return ["--peer", values.peer, "--rounds", values.rounds, ...only, ...quick, "--resume", shellWord(file)];
 }
 
 function resultsText(): string {
@@ -124,8 +137,10 @@ async function measureTopology(each: TopologyCase, sideOf: (column: Column) => S
       conf: column === "Storm, tuned" ? tuned : {},
       warmUpMs: warmUpMs[topology.isJar ? "Apache Storm" : column],
     }));
-  const measured = await measureByTurns(contestants, topology, perTuple, { work, rounds, measureMs });
-  for (const [column, all] of measured)
+  const pace = { work, rounds, measureMs };
+  const measured = await repeatIfWorkerEnds(name, () => measureByTurns(contestants, topology, perTuple, pace), say);
+  if (measured === undefined) givenUp.push(name);
+  for (const [column, all] of measured ?? [])
     for (const [round, measurement] of all.entries()) await keep({ round, name, column, ...measurement });
 }
 

@@ -8,6 +8,7 @@ import type { TopologyOptions } from "./options.ts";
 import { latenciesOf, rateOf, readMeters } from "./readings.ts";
 import type { Column, Measurement } from "./report.ts";
 import { type Side, type SideProcess, workersOf } from "./side.ts";
+import { assertWorkersAlive, signalProcesses } from "./worker-processes.ts";
 
 export interface Contestant {
   readonly column: Column;
@@ -31,7 +32,10 @@ const warmUpTurns = 7;
 /** After a stop, queued work needs this long to finish, and the meters to write new files. */
 const settleMs = 1200;
 
-/** Returns the measurements of each round. `perTuple`: how many tuples arrive at the last bolts for one tuple of the spout. */
+/**
+ * Returns the measurements of each round. `perTuple`: how many tuples arrive at the last bolts for one tuple of the spout. Throws a
+ * `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless.
+ */
 export async function measureByTurns(
   contestants: readonly Contestant[],
   topology: Topology,
@@ -54,7 +58,12 @@ export async function measureByTurns(
         measured.get(runner.contestant.column)?.push(one);
       }
     }
+    for (const runner of runners) runner.assertAlive();
     return measured;
+  } catch (error) {
+    // A worker's end also shows as a file that is missing in /proc.
+    for (const runner of runners) runner.assertAlive();
+    throw error;
   } finally {
     await Promise.all(runners.map((runner) => runner.end()));
   }
@@ -80,11 +89,17 @@ class Runner {
   }
 
   pause(): void {
-    this.signal("SIGSTOP");
+    this.assertAlive();
+    signalProcesses(this.workers, "SIGSTOP");
+  }
+
+  assertAlive(): void {
+    assertWorkersAlive(this.workers, `${this.options.name} on ${this.contestant.column}`);
   }
 
   async during<T>(work: () => Promise<T>): Promise<T> {
-    this.signal("SIGCONT");
+    this.assertAlive();
+    signalProcesses(this.workers, "SIGCONT");
     const result = await work();
     this.pause();
     return result;
@@ -108,12 +123,7 @@ class Runner {
   }
 
   async end(): Promise<void> {
-    this.signal("SIGCONT");
+    signalProcesses(this.workers, "SIGCONT");
     await this.contestant.side.kill(this.options.name);
-  }
-
-  /** Throws when a process has ended, since its measurements are then worthless. */
-  private signal(name: NodeJS.Signals): void {
-    for (const { pid } of this.workers) process.kill(pid, name);
   }
 }

@@ -10,6 +10,7 @@ import type { TopologyOptions } from "./options.ts";
 import { firstAfter, readMeters } from "./readings.ts";
 import type { Column, Measurement } from "./report.ts";
 import { type Side, type SideProcess, until } from "./side.ts";
+import { signalProcesses } from "./worker-processes.ts";
 
 /** Where to measure, and for how long. */
 export interface Arena {
@@ -94,7 +95,7 @@ const hadJar = new WeakSet<Side>();
 async function killWorkers(side: Side, options: TopologyOptions): Promise<number> {
   const workers = (await side.processes()).filter(({ role }) => role === "worker");
   const killMs = Date.now();
-  for (const { pid } of workers) process.kill(pid, "SIGKILL");
+  signalProcesses(workers, "SIGKILL");
   const seconds = await firstTuple(options, killMs);
   await side.kill(options.name);
   return seconds;
