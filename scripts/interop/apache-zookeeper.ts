@@ -2,11 +2,13 @@
  * Runs Apache ZooKeeper servers on loopback. The contract suite and the benchmarks compare storm-lab's servers with them, and mixed
  * ensembles contain both.
  */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { timeouts } from "../../test/kit/timeouts.ts";
 import { type ApacheJars, apacheZooKeeperJars } from "./apache-zookeeper-jars.ts";
 import { fourLetterWord, type ServerMode, serverMode } from "./four-letter-word.ts";
 import { freePorts } from "./free-ports.ts";
@@ -99,7 +101,7 @@ export async function prepareApacheZooKeeper(options: ApacheEnsembleOptions = {}
   return {
     connectString: servers.map((server) => `127.0.0.1:${server.clientPort}`).join(","),
     servers,
-    leader: (deadlineMs = 30_000) => findLeader(servers, deadlineMs),
+    leader: (deadlineMs = timeouts.process) => findLeader(servers, deadlineMs),
     stop,
     [Symbol.asyncDispose]: stop,
   };
@@ -175,7 +177,7 @@ function apacheServer(seat: Seat, jars: ApacheJars, javaOptions: readonly string
         if (child === process) child = null;
       });
     },
-    async served(deadlineMs = 30_000) {
+    async served(deadlineMs = timeouts.process) {
       const attempts = Math.ceil(deadlineMs / pollMs);
       for (let attempt = 0; attempt < attempts; attempt++) {
         if (child === null) throw new Error(`Apache ZooKeeper ${seat.id} ended:\n${(await log()).slice(-4000)}`);

@@ -2,12 +2,14 @@
  * Fetches jars with the ordinary `mvn` client into a folder below the system's temporary directory, never into the repository. Tests and
  * benchmarks use them to run other people's programs.
  */
+
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type Artifact, projectFile } from "../../provision/index.ts";
+import { timeouts } from "../../test/kit/timeouts.ts";
 
 /**
  * Returns the folder `name` with the artifacts and everything they need at run time. The first call on a machine fetches them. Rejects with
@@ -30,7 +32,7 @@ export function bareMavenJars(name: string, artifacts: readonly Artifact[]): Pro
 
 async function mvn(args: readonly string[], work: string): Promise<void> {
   const words = ["-B", "-q", ...args, `-DoutputDirectory=${join(work, "jars")}`];
-  await promisify(execFile)("mvn", words, { cwd: work, timeout: fetchDeadlineMs });
+  await promisify(execFile)("mvn", words, { cwd: work, timeout: timeouts.job });
 }
 
 async function fetched(
@@ -56,6 +58,3 @@ async function fetched(
   }
   return folder;
 }
-
-/** This is generous, since Maven's first run on a machine also fetches its plug-ins. */
-const fetchDeadlineMs = 300_000;

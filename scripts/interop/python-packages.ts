@@ -1,9 +1,11 @@
 /** Installs a package from PyPI in a virtual environment below the system's temporary directory. */
+
 import { execFile } from "node:child_process";
 import { access, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { timeouts } from "../../test/kit/timeouts.ts";
 
 const run = promisify(execFile);
 
@@ -19,10 +21,10 @@ export async function pythonWith(name: string, version: string, further: readonl
   if (await there()) return join(folder, python);
   const work = await mkdtemp(`${folder}-`);
   try {
-    await run("python3", ["-m", "venv", "--without-pip", work], { timeout: installDeadlineMs });
+    await run("python3", ["-m", "venv", "--without-pip", work], { timeout: timeouts.job });
     const pip = ["-m", "pip", "--python", join(work, python), "install", "--quiet", "--no-compile"];
     const words = [...pip, "--disable-pip-version-check", `${name}==${version}`, ...further];
-    await run("python3", words, { timeout: installDeadlineMs });
+    await run("python3", words, { timeout: timeouts.job });
     await writeFile(join(work, "installed"), "");
     // The environment's commands contain the path of their folder, so the folder must not move. Two runs may install at the same time; the
     // first to finish wins. A cleanup may have left a link to nothing.
@@ -34,5 +36,3 @@ export async function pythonWith(name: string, version: string, further: readonl
   }
   return join(folder, python);
 }
-
-const installDeadlineMs = 300_000;

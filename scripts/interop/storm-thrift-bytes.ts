@@ -2,12 +2,14 @@
  * Records the Thrift bytes that Apache Storm's own classes write. `node scripts/interop/storm-thrift-bytes.ts` writes the fixtures of
  * test/unit/wire/thrift again, by test/interop/thrift/golden-bytes.java. It needs Java and Maven.
  */
+
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { timeouts } from "../../test/kit/timeouts.ts";
 import { apacheStormJars } from "./apache-storm-jars.ts";
 
 /** The text of each fixture file, with an item in each line. */
@@ -22,7 +24,7 @@ export async function captureGoldenFiles(): Promise<GoldenFiles> {
     const file = join(folder, "bytes.json");
     const program = join(root, "test", "interop", "thrift", "golden-bytes.java");
     const java = ["-Dfile.encoding=UTF-8", "-cp", join(await apacheStormJars(), "*"), program, file];
-    await promisify(execFile)("java", java, { cwd: folder, timeout: captureDeadlineMs, maxBuffer: outputBytesMax });
+    await promisify(execFile)("java", java, { cwd: folder, timeout: timeouts.cluster, maxBuffer: outputBytesMax });
     const all = JSON.parse(await readFile(file, "utf8")) as Record<string, unknown[]>;
     return new Map(Object.entries(all).map(([name, items]) => [`${name}.json`, textOf(items)]));
   } finally {
@@ -30,7 +32,6 @@ export async function captureGoldenFiles(): Promise<GoldenFiles> {
   }
 }
 
-const captureDeadlineMs = 120_000;
 /** Storm's loggers are not configured here, and its handlers fail on purpose. */
 const outputBytesMax = 16 * 1024 * 1024;
 

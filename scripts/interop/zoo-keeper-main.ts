@@ -1,8 +1,10 @@
 /** Runs commands in Apache ZooKeeper's own shell, ZooKeeperMain, which zkCli.sh starts. */
+
 import { spawn } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { timeouts } from "../../test/kit/timeouts.ts";
 import { apacheZooKeeperJars } from "./apache-zookeeper-jars.ts";
 
 export interface ShellRun {
@@ -19,7 +21,7 @@ export interface ShellRun {
 export async function runZooKeeperMain(
   server: string,
   commands: readonly string[],
-  deadlineMs = 60_000,
+  deadlineMs = timeouts.command,
 ): Promise<ShellRun> {
   const { classPath } = await apacheZooKeeperJars();
   const folder = await mkdtemp(join(tmpdir(), "storm-lab-zkcli-"));

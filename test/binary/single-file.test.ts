@@ -20,11 +20,10 @@ import {
   startProcess,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 import { binarySkipped, executable } from "./built.ts";
 
-const runMs = 60_000;
-const buildMs = 150_000;
 const megabyte = 1_000_000;
 
 describe("the executable", { skip: binarySkipped }, () => {
@@ -32,7 +31,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     await using place = await bareMachine();
     cpSync(join(repositoryRoot, "labs", "word-count", "solution"), place.join("mine"), { recursive: true });
     await using run = start(place, ["local", "mine/topology.ts", "--workers", "2", "--output", "json"]);
-    await run.assertExit(0, runMs);
+    await run.assertExit(0, timeouts.command);
     const { counts } = JSON.parse(run.stdout.trimEnd().split("\n").at(-1) ?? "");
     assert.equal(counts.the, 96_301);
     assert.deepEqual(readdirSync(place.join("tmp")), [], "the file of ZeroMQ's native part is gone");
@@ -43,17 +42,17 @@ describe("the executable", { skip: binarySkipped }, () => {
     const folder = place.join("home", ".cache", "storm-lab");
     for (let time = 0; time < 2; time++) {
       await using run = start(place, ["lab", "list"]);
-      await run.assertExit(0, runMs);
+      await run.assertExit(0, timeouts.command);
       assert.match(readdirSync(folder).join(), /^package-[0-9a-f]{16}$/);
     }
     assert.equal(statSync(folder).mode & 0o077, 0);
     chmodSync(folder, 0o777);
     await using elsewhere = start(place, ["lab", "list"]);
-    await elsewhere.assertExit(0, runMs);
+    await elsewhere.assertExit(0, timeouts.command);
     assert.match(readdirSync(place.join("tmp")).join(), /^storm-lab-\d+$/);
     chmodSync(place.join("tmp", readdirSync(place.join("tmp"))[0] ?? ""), 0o777);
     await using nowhere = start(place, ["lab", "list"]);
-    await nowhere.assertExit(3, runMs);
+    await nowhere.assertExit(3, timeouts.command);
     assert.match(nowhere.stderr, /SL-PACKAGE-UNPACK/);
   });
 
@@ -71,23 +70,23 @@ describe("the executable", { skip: binarySkipped }, () => {
        process.send?.([TopologyBuilder.name, ...process.argv.slice(2)].join(" "));`,
     );
     await using run = start(place, ["run", "parent.ts"]);
-    await run.assertExit(0, runMs);
+    await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout, "true TopologyBuilder storm\n");
   });
 
   it("tells its version at once, and the same as when all of it is loaded", async () => {
     await using place = await bareMachine();
     await using short = start(place, ["--version"]);
-    await short.assertExit(0, runMs);
+    await short.assertExit(0, timeouts.command);
     await using whole = start(place, ["--version", "--no-color"]);
-    await whole.assertExit(0, runMs);
+    await whole.assertExit(0, timeouts.command);
     assert.equal(short.stdout, whole.stdout);
   });
 
   it("says that a bundle of it is needless", async () => {
     await using place = await bareMachine();
     await using run = start(place, ["bundle", "export", "x.tar.gz"]);
-    await run.assertExit(2, runMs);
+    await run.assertExit(2, timeouts.command);
     assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
   });
 
@@ -96,7 +95,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     const again = place.join("again");
     const words = [join(repositoryRoot, "scripts", "binary.ts"), "--output", again];
     await using build = startProcess(process.execPath, words);
-    await build.assertExit(0, buildMs);
+    await build.assertExit(0, timeouts.cluster);
     assert.equal(digestOf(again), digestOf(executable));
     assert.ok(statSync(again).size <= 150 * megabyte, `${statSync(again).size} bytes`);
   });
@@ -106,7 +105,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     await using place = await temporaryDirectory();
     const words = [join(repositoryRoot, "scripts", "binary.ts"), "--arch", other, "--output", place.join("other")];
     await using build = startProcess(process.execPath, words);
-    await build.assertExit(0, buildMs);
+    await build.assertExit(0, timeouts.cluster);
     assert.match(build.stdout, /it was not run/);
     const bytes = readFileSync(place.join("other"));
     assert.equal(bytes.readUInt16LE(18), machine);

@@ -3,9 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startProcess, startStormLab, temporaryDirectory } from "../kit/index.ts";
-
-const timeoutMs = 280_000;
+import { startProcess, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 
 describe("a bundle for a class room without a network", () => {
   it("is exported, checked, imported, and counts words from there", async () => {
@@ -21,15 +19,15 @@ describe("a bundle for a class room without a network", () => {
       cwd,
       env: { STORM_LAB_HOME: directory.join("home") },
     });
-    await exporting.assertExit(0, timeoutMs);
+    await exporting.assertExit(0, timeouts.cluster);
     assert.match(exporting.stdout, /wrote .*lab\.tar\.gz: \d+ files/);
     await using again = startStormLab(["bundle", "export", "lab.tar.gz"], { cwd });
-    await again.assertExit(5, timeoutMs);
+    await again.assertExit(5, timeouts.cluster);
 
     const archive = await readFile(directory.join("lab.tar.gz"));
     await writeFile(directory.join("half.tar.gz"), archive.subarray(0, archive.length >> 1));
     await using half = startStormLab(["bundle", "import", "half.tar.gz", "--dir", "half"], { cwd });
-    await half.assertExit(3, timeoutMs);
+    await half.assertExit(3, timeouts.cluster);
     assert.match(half.stderr, /SL-BUNDLE-DAMAGED/);
     assert.equal(existsSync(directory.join("half")), false);
 
@@ -37,7 +35,7 @@ describe("a bundle for a class room without a network", () => {
       cwd,
       env: { STORM_LAB_HOME: directory.join("room/home") },
     });
-    await importing.assertExit(0, timeoutMs);
+    await importing.assertExit(0, timeouts.cluster);
     const program = /^next {2}(\S+) up$/m.exec(importing.stdout)?.[1] ?? "";
     assert.equal(program, directory.join("room/lab/storm-lab"));
 
@@ -47,11 +45,11 @@ describe("a bundle for a class room without a network", () => {
     assert.deepEqual(await readdir(directory.join("room/home/apache")), ["apache-storm-2.8.3"]);
 
     await using sums = startProcess("sha256sum", ["--quiet", "-c", "SHA256SUMS"], { cwd: directory.join("room/lab") });
-    await sums.assertExit(0, timeoutMs);
+    await sums.assertExit(0, timeouts.cluster);
     // The machine's Node cannot be found, and neither can a package registry.
     const env = { PATH: "/usr/bin:/bin", HOME: cwd, NODE_PATH: undefined, npm_config_registry: "http://127.0.0.1:1/" };
     await using telling = startProcess(program, ["version"], { cwd, env });
-    await telling.assertExit(0, timeoutMs);
+    await telling.assertExit(0, timeouts.cluster);
     assert.match(telling.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v/);
     const text = directory.join("text.txt");
     await writeFile(text, "a b a\nb a\n");
@@ -60,23 +58,23 @@ describe("a bundle for a class room without a network", () => {
       cwd,
       env,
     });
-    await counting.assertExit(0, timeoutMs);
+    await counting.assertExit(0, timeouts.cluster);
     assert.match(counting.stdout, /"a":3/);
   });
 
   const skip =
-    process.env.STORM_LAB_INSTALL === "1" ? false : "downloads a Node: .ci/run runs it, with STORM_LAB_INSTALL=1";
+    process.env.STORM_LAB_INSTALL === "1" ? false : "downloads a Node: npm run ci:full, or set STORM_LAB_INSTALL=1";
   it("has the Node of another system, and not that of this one", { skip }, async () => {
     await using directory = await temporaryDirectory();
     const place = { cwd: directory.path, env: { STORM_LAB_HOME: directory.join("home") } };
     await using exporting = startStormLab(["bundle", "export", "mac.tar.gz", "--for", "darwin-arm64"], place);
-    await exporting.assertExit(0, 2 * timeoutMs);
+    await exporting.assertExit(0, timeouts.job);
     await using unpacking = startProcess(
       "tar",
       ["xzvf", "mac.tar.gz", "--wildcards", "*/bin/node", "*/darwin/arm64/*"],
       place,
     );
-    await unpacking.assertExit(0, timeoutMs);
+    await unpacking.assertExit(0, timeouts.cluster);
     const nodes = unpacking.stdout.match(/^.*\/bin\/node$/gm) ?? [];
     assert.equal(nodes.length, 1);
     // A Mach-O file for ARM64 begins with these bytes.

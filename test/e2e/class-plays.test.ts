@@ -5,8 +5,8 @@ import { describe, it } from "node:test";
 import { type Act, labFiles, layFiles } from "../../labs/engine/index.ts";
 import { labTable } from "../../labs/lab-table.ts";
 import { realRuntime } from "../../src/base/index.ts";
-import { eventually, freePort, repositoryRoot, startStormLab } from "../kit/index.ts";
-import { type ClusterHome, clusterHome, commandMs, upMs } from "./cluster-processes.ts";
+import { eventually, freePort, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
+import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
 
 const wordCount = labTable.find(({ id }) => id === "word-count") ?? assert.fail("there is a lab word-count");
 const runtime = realRuntime({ name: "class-plays", self: { command: [] }, sink: () => {} });
@@ -35,7 +35,7 @@ class Player {
   ): Promise<{ readonly code: number | null; readonly said: string }> {
     const env = { STORM_LAB_HOME: this.#home, STORM_LAB_LANG: "en", HOME: this.#home, NO_COLOR: "1" };
     await using command = startStormLab(words, { cwd, env });
-    const { code } = await command.exit(upMs);
+    const { code } = await command.exit(timeouts.cluster);
     return { code, said: command.stdout + command.stderr };
   }
 
@@ -48,7 +48,7 @@ class Player {
   /** A command of a lab does not wait long for the teacher. So a message may come only with a later one. */
   async hears(pattern: RegExp): Promise<void> {
     const isShown = async () => pattern.test(await this.done("lab", "show")) || undefined;
-    await eventually(isShown, upMs, `${this.name} to hear ${pattern}`);
+    await eventually(isShown, timeouts.cluster, `${this.name} to hear ${pattern}`);
   }
 
   /** Does what the lab's author says that a student does, like `lab verify`. */
@@ -79,12 +79,12 @@ async function playStep(players: readonly Player[], step: (typeof wordCount.step
     const killsItself = solution[0] !== undefined && wordsOf(solution[0])[0] === "kill";
     for (const act of killsItself ? solution : [...starter, ...solution]) await first.act(act);
     const goesOn = async () => ((await first.type(["lab", "next"])).code === 0 ? true : undefined);
-    await eventually(goesOn, upMs, `step ${step.id} to be met`);
+    await eventually(goesOn, timeouts.cluster, `step ${step.id} to be met`);
   }
   await Promise.all(
     others.map((player) => {
       const goesOn = async () => ((await player.type(["lab", "next"])).code === 0 ? true : undefined);
-      return eventually(goesOn, upMs, `step ${step.id} to be met for ${player.name}`);
+      return eventually(goesOn, timeouts.cluster, `step ${step.id} to be met for ${player.name}`);
     }),
   );
 }
@@ -103,7 +103,7 @@ describe("a class that plays a lab", () => {
       "-o",
       "json",
     ]);
-    const [, word = ""] = await serve.line(/"class-open","word":"([^"]+)"/, commandMs);
+    const [, word = ""] = await serve.line(/"class-open","word":"([^"]+)"/, timeouts.command);
     const players = ["anna", "ben", "cleo"].map((name) => new Player(lab, name));
     for (const player of players) {
       await player.sitDown(lab);

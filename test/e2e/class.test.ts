@@ -12,10 +12,10 @@ import {
   type RunningProcess,
   startStormLab,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 
 const students = 60;
-const timeoutMs = 40_000;
 const patienceMs = 2_000;
 
 const home = await temporaryDirectory();
@@ -41,7 +41,7 @@ function stormLab(who: string, ...words: string[]): RunningProcess {
 
 async function said(who: string, ...words: string[]): Promise<string> {
   await using command = stormLab(who, ...words);
-  await command.assertExit(0, timeoutMs);
+  await command.assertExit(0, timeouts.process);
   return command.stdout;
 }
 
@@ -49,7 +49,7 @@ async function served(): Promise<{ readonly process: RunningProcess; readonly wo
   // All students are on this machine.
   const place = ["--address", "127.0.0.1", "--port", String(port), "--per-address", "120"];
   const process = stormLab("teacher", "class", "serve", ...place, "-o", "json");
-  const [, word = ""] = await process.line(/"class-open","word":"([^"]+)"/, timeoutMs);
+  const [, word = ""] = await process.line(/"class-open","word":"([^"]+)"/, timeouts.process);
   return { process, word };
 }
 
@@ -68,18 +68,18 @@ async function deskOf(number: number, word: string) {
 
 async function allHeard(desks: readonly { readonly member: ClassMember }[]): Promise<void> {
   for (const { member } of desks) {
-    const heard = await member.sync(timeoutMs);
+    const heard = await member.sync(timeouts.process);
     assert.ok(heard.kind === "heard" && heard.waiting === 0, JSON.stringify(heard));
   }
 }
 
 /** Sends bytes that are not ZeroMQ's protocol. */
 async function shout(): Promise<void> {
-  const socket = await runtime.net.connect({ host: "127.0.0.1", port, timeoutMs });
+  const socket = await runtime.net.connect({ host: "127.0.0.1", port, timeoutMs: timeouts.process });
   const closed = new Promise<void>((resolve) => socket.handle({ data: () => {}, close: () => resolve() }));
   socket.write(runtime.random.bytes(1_000_000));
   socket.end();
-  await deadline(closed, timeoutMs, "the rude connection to be closed");
+  await deadline(closed, timeouts.process, "the rude connection to be closed");
 }
 
 describe("a class room", () => {
@@ -112,7 +112,7 @@ describe("a class room", () => {
     assert.equal(kept?.filter((line) => line.includes('"line":"event"')).length, 3);
     await Promise.all(desks.map(({ member }) => member[Symbol.asyncDispose]()));
     second.process.signal("SIGINT");
-    await second.process.assertExit(130, timeoutMs);
+    await second.process.assertExit(130, timeouts.process);
   });
 
   it("hears of a student's commands, killed ones too, and forgets who wants it", async () => {
@@ -121,7 +121,7 @@ describe("a class room", () => {
     await shout();
     for (const words of [["--new"], ["--port", String(await freePort())]]) {
       await using other = stormLab("teacher", "class", "serve", ...words);
-      await other.assertExit(5, timeoutMs);
+      await other.assertExit(5, timeouts.process);
       assert.match(other.stderr, /SL-CLASS-PORT class serve runs already/);
     }
     await said("anna", "lab", "start", "1", "--manual", "--folder", home.join("lab"));
@@ -135,24 +135,24 @@ describe("a class room", () => {
     };
     assert.equal((await row())?.step, "up", "what was done before joining is told");
     await said("anna", "lab", "hint");
-    await eventually(hasHints(1), timeoutMs, "the first hint on the board");
+    await eventually(hasHints(1), timeouts.process, "the first hint on the board");
     await using hint = stormLab("anna", "lab", "hint");
-    await hint.line(/Hint 2/, timeoutMs);
+    await hint.line(/Hint 2/, timeouts.process);
     await hint.kill();
-    await eventually(hasHints(2), timeoutMs, "the second hint on the board");
+    await eventually(hasHints(2), timeouts.process, "the second hint on the board");
     await said("anna", "class", "leave");
     assert.match(await said("anna", "class", "data"), /"line":"left"/);
     await said("anna", "class", "leave", "--forget");
     assert.equal(await row(), undefined);
     await using data = stormLab("anna", "class", "data");
-    await data.assertExit(4, timeoutMs);
+    await data.assertExit(4, timeouts.process);
     assert.match(data.stderr, /SL-CLASS-NONE/);
   });
 
   it("forgets this class and the earlier ones, but only when it may", async () => {
     const refused = async (exitCode: number, ...words: string[]) => {
       await using command = stormLab("tidy", "class", "forget", ...words);
-      await command.assertExit(exitCode, timeoutMs);
+      await command.assertExit(exitCode, timeouts.process);
     };
     for (const turn of [1, 2]) {
       await using serve = stormLab(
@@ -165,7 +165,7 @@ describe("a class room", () => {
         "--port",
         String(await freePort()),
       );
-      await serve.line(/class join/, timeoutMs);
+      await serve.line(/class join/, timeouts.process);
       if (turn === 2) await refused(5, "--yes");
     }
     await refused(2);

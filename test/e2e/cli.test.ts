@@ -2,15 +2,14 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { startProcess, startStormLab, stormLabWords, temporaryDirectory } from "../kit/index.ts";
+import { startProcess, startStormLab, stormLabWords, temporaryDirectory, timeouts } from "../kit/index.ts";
 
-const timeoutMs = 60_000;
 const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 
 describe("the command in a shell", () => {
   it("lists its commands", async () => {
     await using child = startStormLab(["help"]);
-    await child.assertExit(0, timeoutMs);
+    await child.assertExit(0, timeouts.process);
     assert.match(child.stdout, /Usage: storm-lab/);
     assert.equal(child.stderr, "");
   });
@@ -19,32 +18,32 @@ describe("the command in a shell", () => {
     const script = `"$@" explain --output json; for i in 1 2 3; do "$@" explain || exit 9; done`;
     const args = ["-c", `(${script}) | head -c 10`, "bash", ...stormLabWords()];
     await using child = startProcess("bash", args, { env: plain });
-    await child.assertExit(0, timeoutMs);
+    await child.assertExit(0, timeouts.process);
     assert.equal(child.stdout.length, 10);
     assert.equal(child.stderr, "");
   });
 
   it("explains the code of any error it prints", async () => {
     await using failing = startStormLab(["no-such-command"], { env: plain });
-    await failing.assertExit(2, timeoutMs);
+    await failing.assertExit(2, timeouts.process);
     const code = /SL-[A-Z-]+/.exec(failing.stderr)?.[0] ?? "";
     await using explaining = startStormLab(["explain", code]);
-    await explaining.assertExit(0, timeoutMs);
+    await explaining.assertExit(0, timeouts.process);
     assert.match(explaining.stdout, /^SL-USAGE\n\n/);
   });
 
   it("hints at commands as they were typed: by npx", async () => {
     await using child = startStormLab(["explain", "SL-NONE"], { env: { ...plain, npm_command: "exec" } });
-    await child.assertExit(2, timeoutMs);
+    await child.assertExit(2, timeouts.process);
     assert.match(child.stderr, /try {2}npx storm-lab explain /);
   });
 
   it("shows its stack only when asked, with lines of the sources", async () => {
     await using terse = startStormLab(["explain", "SL-NONE"], { env: plain });
-    await terse.assertExit(2, timeoutMs);
+    await terse.assertExit(2, timeouts.process);
     assert.equal(terse.stderr.trimEnd().split("\n").length, 3);
     await using verbose = startStormLab(["explain", "SL-NONE", "--verbose"], { env: plain });
-    await verbose.assertExit(2, timeoutMs);
+    await verbose.assertExit(2, timeouts.process);
     assert.match(verbose.stderr, /src\/cli\/commands\/explain\.ts:\d+/);
   });
 
@@ -52,7 +51,7 @@ describe("the command in a shell", () => {
     const startOfColour = "\u001b[";
     const error = async (args: readonly string[], env: Record<string, string | undefined>): Promise<string> => {
       await using child = startStormLab(["explain", "SL-NONE", ...args], { env: { ...plain, ...env } });
-      await child.assertExit(2, timeoutMs);
+      await child.assertExit(2, timeouts.process);
       return child.stderr;
     };
     assert.ok(!(await error([], {})).includes(startOfColour), "a pipe is no terminal");
@@ -71,11 +70,11 @@ describe("a command that runs until it is stopped", () => {
       await using dir = await temporaryDirectory();
       writeFileSync(dir.join("zoo.cfg"), `tickTime=500\ndataDir=${dir.join("data")}\nclientPort=0\n`);
       await using child = startStormLab(["zookeeper", "--config", dir.join("zoo.cfg")], { env: plain });
-      await child.line(/serves clients on port \d+/, timeoutMs);
+      await child.line(/serves clients on port \d+/, timeouts.process);
       child.signal(signal);
       // npm and a launcher may send the same press again. This must not end the process at once.
       child.signal(signal);
-      await child.assertExit(code, timeoutMs);
+      await child.assertExit(code, timeouts.process);
     });
   }
 });

@@ -5,8 +5,8 @@ import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { freeBlock, listeningSockets, repositoryRoot, startProcess } from "../kit/index.ts";
-import { clusterHome, commandMs, upMs } from "./cluster-processes.ts";
+import { assertEvery, freeBlock, listeningSockets, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 import { takesOver } from "./nimbus-take-over.ts";
 import { commandsAskWhich } from "./which-cluster.ts";
 
@@ -108,7 +108,7 @@ describe("a cluster", { concurrency: 2 }, () => {
       await writeFile(`${lab.folder()}/run/${name}.pid`, `${process.pid}\n`);
       await writeFile(`${lab.folder()}/run/${name}.pid.identity`, `${process.pid} another-boot:1\n`);
     }
-    assert.ok((await lab.processes()).every(({ state }) => state === "stopped"));
+    assertEvery(await lab.processes(), ({ state }) => state === "stopped");
     await lab.run(["up"]);
     await lab.run(["stop", "nimbus"]);
     assert.ok(!(await lab.processes()).some(({ pid }) => pid === process.pid));
@@ -127,7 +127,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.equal(await lab.run(["resume", "supervisor1"]), "resumed supervisor1\n");
     assert.equal(await lab.run(["resume"]), "resumed zookeeper2\n");
     assert.match(await lab.run(["resume"]), /^nothing to resume/);
-    assert.ok((await lab.processes()).every(({ state }) => state === "running"));
+    assertEvery(await lab.processes(), ({ state }) => state === "running");
     const before = await lab.pidOf("nimbus1");
     await lab.run(["restart", "nimbus"]);
     assert.notEqual(await lab.pidOf("nimbus1"), before);
@@ -178,11 +178,11 @@ describe("a cluster", { concurrency: 2 }, () => {
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const ids = (await lab.processes()).map(({ id }) => id);
     await using stop = startProcess(`${lab.folder()}/stop-all.sh`, [], { cwd: "/" });
-    await stop.assertExit(0, upMs);
+    await stop.assertExit(0, timeouts.cluster);
     assert.match(stop.stdout, /supervisor1 stopped[\s\S]*nimbus1 stopped[\s\S]*zookeeper1 stopped/);
     await lab.assertNoneLeft();
     await using start = startProcess(`${lab.folder()}/start-all.sh`, [], { cwd: "/" });
-    await start.assertExit(0, upMs);
+    await start.assertExit(0, timeouts.cluster);
     for (const id of ids) assert.match(start.stdout, new RegExp(`^${id} started$`, "m"));
     await lab.run(["up"]);
     assert.deepEqual(
@@ -190,7 +190,7 @@ describe("a cluster", { concurrency: 2 }, () => {
       ids,
     );
     await using again = startProcess(`${lab.folder()}/start-all.sh`, [], { cwd: "/" });
-    await again.assertExit(0, upMs);
+    await again.assertExit(0, timeouts.cluster);
     for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} runs already$`, "m"));
   });
 
@@ -273,12 +273,12 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
   it("another up at work on the cluster", async () => {
     await using lab = await clusterHome();
     await using first = lab.start(["up", "--ports", "free"]);
-    await first.line(/create the cluster/, commandMs);
+    await first.line(/create the cluster/, timeouts.command);
     first.signal("SIGSTOP");
     const stderr = await lab.run(["up"], 5);
     first.signal("SIGCONT");
     assert.match(stderr, /SL-CLUSTER-BUSY .*classroom/);
-    await first.assertExit(0, upMs);
+    await first.assertExit(0, timeouts.cluster);
     await lab.processes();
   });
 
@@ -300,9 +300,9 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
   it("an interruption, after which everything is as before", async () => {
     await using lab = await clusterHome();
     await using up = lab.start(["up", "--ports", "free"]);
-    await up.line(/start zookeeper1/, upMs);
+    await up.line(/start zookeeper1/, timeouts.cluster);
     up.signal("SIGINT");
-    const { code } = await up.exit(upMs);
+    const { code } = await up.exit(timeouts.cluster);
     // The process may already have ended.
     if (code === 0) return lab.processes().then(() => {});
     assert.equal(code, 130);

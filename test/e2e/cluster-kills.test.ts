@@ -1,7 +1,7 @@
 /** Kills every kind of process of a cluster under a tracked word count. STORM_LAB_CLUSTER_KILL_SECONDS sets the length. */
 import { join } from "node:path";
 import { test } from "node:test";
-import { repositoryRoot } from "../kit/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { acksUnderKills } from "./cluster-kills.ts";
 import { clusterHome } from "./cluster-processes.ts";
 import { kinds } from "./strikes.ts";
@@ -9,7 +9,7 @@ import { kinds } from "./strikes.ts";
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 30);
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
-test("every sentence is acked, whatever is killed", { timeout: seconds * 2000 + 300_000 }, async (context) => {
+test("every sentence is acked, whatever is killed", { timeout: seconds * 2000 + timeouts.job }, async (context) => {
   await using lab = await clusterHome();
   await lab.up();
   await acksUnderKills(context, { lab, seconds, kinds, submit: (args) => lab.run(["submit", topology, ...args]) });

@@ -13,10 +13,8 @@ import {
   stormLabWords,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
-
-export const upMs = 120_000;
-export const commandMs = 60_000;
 
 export interface ListedProcess {
   readonly id: string;
@@ -76,7 +74,7 @@ export class ClusterHome implements AsyncDisposable {
     const env = { ...this.env, TERM: "xterm-256color", CI: undefined };
     const words = ["-qc", command.map((word) => `'${word}'`).join(" "), "/dev/null"];
     await using shell = startProcess("script", words, { cwd: this.directory.path, env, input });
-    await shell.exit(upMs);
+    await shell.exit(timeouts.cluster);
     return shell.stdout.replaceAll("\r", "");
   }
 
@@ -86,7 +84,7 @@ export class ClusterHome implements AsyncDisposable {
     for (const [command] of text.matchAll(/storm-lab (?:(?! {3}).)+/g)) {
       const words = ["-c", command.replace("storm-lab", '"$@"'), "sh", ...stormLabWords()];
       await using shell = startProcess("sh", words, { cwd: this.directory.path, env: this.env });
-      await shell.assertExit(0, commandMs);
+      await shell.assertExit(0, timeouts.command);
       printed.push(shell.stdout);
     }
     return printed;
@@ -95,7 +93,7 @@ export class ClusterHome implements AsyncDisposable {
   /** Returns the standard output. The test fails if the exit code differs. */
   async run(args: readonly string[], exitCode = 0): Promise<string> {
     await using child = this.start(args);
-    await child.assertExit(exitCode, upMs);
+    await child.assertExit(exitCode, timeouts.cluster);
     return exitCode === 0 ? child.stdout : child.stderr;
   }
 
@@ -106,7 +104,7 @@ export class ClusterHome implements AsyncDisposable {
       last = await this.run(args);
       return pattern.test(last) ? last : undefined;
     };
-    return eventually(matching, upMs, `${pattern} from ${args.join(" ")}`).catch((error: unknown) =>
+    return eventually(matching, timeouts.cluster, `${pattern} from ${args.join(" ")}`).catch((error: unknown) =>
       assert.fail(`${String(error)}\n${last}`),
     );
   }
@@ -150,7 +148,11 @@ export class ClusterHome implements AsyncDisposable {
   /** Checks that none of the seen processes still runs. */
   async assertNoneLeft(): Promise<void> {
     const left = () => [...this.#seen].flatMap(([pid, start]) => (isAlive(pid) && startOf(pid) === start ? [pid] : []));
-    await eventually(() => left().length === 0 || undefined, commandMs, `processes ${left().join(", ")} to be gone`);
+    await eventually(
+      () => left().length === 0 || undefined,
+      timeouts.command,
+      `processes ${left().join(", ")} to be gone`,
+    );
   }
 
   clientYaml(name?: string): string {
@@ -164,7 +166,7 @@ export class ClusterHome implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     using _blocks = this.#blocks;
     await using child = this.start(["down", "--all", "--yes"]);
-    await child.exit(upMs);
+    await child.exit(timeouts.cluster);
     await this.assertNoneLeft();
     await this.directory[Symbol.asyncDispose]();
     assert.equal(child.stderr, "");

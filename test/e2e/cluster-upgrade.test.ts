@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { repositoryRoot } from "../kit/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { accountOf } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { clusterHome } from "./cluster-processes.ts";
@@ -10,7 +10,7 @@ import { clusterHome } from "./cluster-processes.ts";
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const sentences = 6000;
 
-test("a cluster is upgraded node by node, under a tracked word count", { timeout: 300_000 }, async (context) => {
+test("a cluster is upgraded node by node, under a tracked word count", { timeout: timeouts.job }, async (context) => {
   await using lab = await clusterHome();
   const folder = lab.directory.join("records");
   await lab.up();

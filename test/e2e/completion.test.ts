@@ -4,10 +4,15 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot, startProcess, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
-import { clusterHome, upMs } from "./cluster-processes.ts";
-
-const timeoutMs = 60_000;
+import {
+  eventually,
+  repositoryRoot,
+  startProcess,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 
 /** How each shell prints what it would offer for a line. `$LINE` is the line. */
 const askers: Readonly<Record<string, string>> = {
@@ -60,7 +65,11 @@ describe("completion beside a running cluster", () => {
       const offered = (line: string) => offeredBy(shell, line, cluster.directory, cluster.directory.path);
       // A shell waits at most two seconds for nimbus. On a busy machine, the key may have to be pressed again.
       const both = async () => (await offered("storm-lab rebalance ")).sort().join(" ") === "first-count second-count";
-      await eventually(async () => ((await both()) ? true : undefined), upMs, `${shell} to offer both topologies`);
+      await eventually(
+        async () => ((await both()) ? true : undefined),
+        timeouts.cluster,
+        `${shell} to offer both topologies`,
+      );
     }
   });
 });
@@ -81,7 +90,7 @@ async function offeredBy(shell: string, line: string, directory: TemporaryDirect
       STORM_LAB_CLUSTER: undefined,
     },
   });
-  await child.assertExit(0, timeoutMs);
+  await child.assertExit(0, timeouts.command);
   assert.equal(child.stderr, "");
   return child.stdout.split("\n").filter((word) => word !== "");
 }

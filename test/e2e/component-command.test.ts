@@ -10,12 +10,11 @@ import {
   stormLabWords,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 import { pack, runtime } from "../unit/code/author-code.ts";
 import { ComponentUnderTest } from "./component-process.ts";
 import { assertThreeLines } from "./local-runs.ts";
-
-const endMs = 30_000;
 
 const topology = `
 import { BaseRichSpout, BaseRichBolt, ShellBolt, TopologyBuilder } from "storm-lab";
@@ -132,7 +131,7 @@ describe("storm-lab component", () => {
 
   it("gives its place to a component that is another program", async () => {
     await using component = await start("component", "my code/topology.ts#foreign");
-    await eventually(() => component.said[0], endMs, "the other program's words");
+    await eventually(() => component.said[0], timeouts.process, "the other program's words");
     assert.match(String(component.said[0]), /^1\d{3}$/, "it has read the handshake");
     assert.equal(await component.end(), 0);
   });
@@ -157,7 +156,7 @@ describe("storm-lab component", () => {
   ] as const) {
     it(`says to a person what is wrong with ${words.join(" ")}, and nothing else`, async () => {
       await using run = startStormLab(["component", ...words], { cwd: folder.path });
-      await run.assertExit(2, endMs);
+      await run.assertExit(2, timeouts.process);
       assert.match(run.stderr, new RegExp(code));
       assert.match(run.stderr, message);
       assert.equal(run.stdout, "");
@@ -168,7 +167,7 @@ describe("storm-lab component", () => {
     const command = [...stormLabWords(), "component", "my code/topology.ts#count"].map((word) => `'${word}'`).join(" ");
     // Gives it a terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });
-    await shell.assertExit(2, endMs);
+    await shell.assertExit(2, timeouts.process);
     assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not with a person[\s\S]*storm-lab local 'my code\/topology\.ts'/);
   });
 });

@@ -4,9 +4,14 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdir } from "node:fs/promises";
 import { type ChildMessage, type HandshakeContext, jsonCodec } from "../../src/wire/multilang/index.ts";
-import { deadline, eventually, stormLabWords, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
-
-const stepMs = 30_000;
+import {
+  deadline,
+  eventually,
+  stormLabWords,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 
 /** The context of a bolt `count`, which reads words and emits them with their number. */
 const context: HandshakeContext = {
@@ -66,7 +71,9 @@ export class ComponentUnderTest implements AsyncDisposable {
   /** Returns all messages except the pid, once there are this many. The pid file must also exist. */
   async messages(count: number): Promise<readonly ChildMessage[]> {
     const enough = () => (this.said.length > count ? true : undefined);
-    await eventually(enough, stepMs, `${count} messages`).catch((error: Error) => assert.fail(this.#told(error)));
+    await eventually(enough, timeouts.process, `${count} messages`).catch((error: Error) =>
+      assert.fail(this.#told(error)),
+    );
     const [first, ...rest] = this.said;
     const pids = await readdir(this.#pids.path);
     assert.deepEqual(first, { pid: Number(pids[0]) });
@@ -74,7 +81,7 @@ export class ComponentUnderTest implements AsyncDisposable {
   }
 
   async exitCode(): Promise<unknown> {
-    return (await deadline(this.#ended, stepMs, `the end; ${this.stderr}`))[0];
+    return (await deadline(this.#ended, timeouts.process, `the end; ${this.stderr}`))[0];
   }
 
   /** Closes the standard input, like a worker that has gone. */

@@ -2,9 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startStormLab, temporaryDirectory } from "../kit/index.ts";
-
-const timeoutMs = 60_000;
+import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 
 describe("storm-lab localconfvalue", () => {
   it("prints the default, the file's value, and that of -c", async () => {
@@ -19,7 +17,7 @@ describe("storm-lab localconfvalue", () => {
       [["nimbus.seeds"], 'nimbus.seeds: ["localhost"]\n'],
     ] as const) {
       await using child = startStormLab(["localconfvalue", ...words], { cwd: directory.path, env });
-      await child.assertExit(0, timeoutMs);
+      await child.assertExit(0, timeouts.process);
       assert.equal(child.stdout, line);
       assert.equal(child.stderr, "");
     }
@@ -30,10 +28,10 @@ describe("storm-lab localconfvalue", () => {
     const file = directory.join("storm.yaml");
     await writeFile(file, "# mine\nnimbus.thrift.port:6627\nui.port: 1\n");
     await using broken = startStormLab(["localconfvalue", "ui.port", "--config", file]);
-    await broken.assertExit(2, timeoutMs);
+    await broken.assertExit(2, timeouts.process);
     assert.match(broken.stderr, /SL-CONF-FILE .*storm\.yaml:2:1 /);
     await using misspelt = startStormLab(["localconfvalue", "nimbus.thrift.prot"], { cwd: directory.path });
-    await misspelt.assertExit(2, timeoutMs);
+    await misspelt.assertExit(2, timeouts.process);
     assert.match(misspelt.stderr, /SL-CONF-KEY[\s\S]*try {2}storm-lab localconfvalue nimbus\.thrift\.port/);
   });
 });

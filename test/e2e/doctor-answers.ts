@@ -1,6 +1,6 @@
 /** Reads the findings from the JSON of `storm-lab doctor`. */
 import assert from "node:assert/strict";
-import { type RunningProcess, startStormLab } from "../kit/index.ts";
+import { type RunningProcess, startStormLab, timeouts } from "../kit/index.ts";
 
 export interface Told {
   readonly code: string;
@@ -10,15 +10,13 @@ export interface Told {
   readonly fix: string;
 }
 
-const doctorMs = 60_000;
-
 /** These tests ignore how full or slow the machine is that runs them. */
 const ofMachine = new Set(["MEMORY", "DISK", "OPEN-FILES", "HOST-NAME", "ZK-FSYNC"].map((name) => `SL-DOCTOR-${name}`));
 
 /** `exitCode` is the code for a run that finds no problem of the machine. */
 export async function findingsOf(child: RunningProcess, exitCode?: number): Promise<Told[]> {
   await using running = child;
-  const { code } = await running.exit(doctorMs);
+  const { code } = await running.exit(timeouts.command);
   assert.match(running.stdout, /^\{"findings":/, running.stderr);
   const { findings } = JSON.parse(running.stdout) as { findings: Told[] };
   const own = findings.filter((one) => !ofMachine.has(one.code));

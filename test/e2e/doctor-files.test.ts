@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { mkdir, readFile, rename, truncate, writeFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
-import { eventually, freePorts, startStormLab, temporaryDirectory } from "../kit/index.ts";
+import { eventually, freePorts, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { codesOf, findingsOf } from "./doctor-answers.ts";
-import { runtime, stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** The tutorial's three servers on one machine, without their myid; server N serves clients on the Nth port. */
 async function writeEnsemble(root: string, ports: readonly number[]): Promise<string[]> {
@@ -32,7 +32,7 @@ async function edit(file: string, from: string | RegExp, to: string): Promise<vo
 
 async function fix(path: string, exitCode: number): Promise<string> {
   await using child = startStormLab(["doctor", path, "--fix", "--yes"], { env: { NO_COLOR: "1" } });
-  await child.assertExit(exitCode, stepMs);
+  await child.assertExit(exitCode, timeouts.process);
   return child.stdout;
 }
 
@@ -83,7 +83,7 @@ describe("the doctor of files", () => {
     const wanted = ["ZK-PURGE", "ZK-REFUSED"];
     await eventually(
       async () => ((await codesOf(zooKeeper.config)).sort().join() === wanted.join() ? true : undefined),
-      stepMs,
+      timeouts.process,
       `the server to tell of ${wanted}`,
     );
   });

@@ -2,9 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { startStormLab, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
-
-const endMs = 60_000;
+import { startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 
 /** A whole adapter in a few lines. `execute` is what its author adds. */
 const bolt = (execute: string) => `#!${process.execPath}
@@ -55,14 +53,14 @@ describe("storm-lab doctor multilang", () => {
     it(`ends with ${exitCode} for ${words.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
       const env = { NO_COLOR: "1", LANG: "C" };
       await using run = startStormLab(["doctor", "multilang", ...words], { cwd: folder.path, env });
-      await run.assertExit(exitCode, endMs);
+      await run.assertExit(exitCode, timeouts.command);
       assert.match(run.stdout + run.stderr, says);
     });
   }
 
   it("tells programs what it found", async () => {
     await using run = startStormLab(["doctor", "multilang", "good", "--output", "json"], { cwd: folder.path });
-    await run.assertExit(0, endMs);
+    await run.assertExit(0, timeouts.command);
     assert.deepEqual(JSON.parse(run.stdout), { role: "bolt", emitted: [[28]], findings: [] });
   });
 });

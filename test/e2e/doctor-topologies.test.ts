@@ -4,9 +4,11 @@ import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot } from "../kit/index.ts";
-import { clusterHome, upMs } from "./cluster-processes.ts";
+import { eventually, repositoryRoot, timeoutFactor, timeouts } from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 import { findingsOf, type Told } from "./doctor-answers.ts";
+
+const ackDelayMs = 3500;
 
 /** `broken` dies at each start, because a file is missing. `slow` acks late, and `forgetful` never does. `careless` reports an error. */
 const topologies = `
@@ -25,7 +27,7 @@ class Bolt extends BaseRichBolt {
     if (this.kind === "careless") collector.reportError(new Error("no such table: words"));
   }
   execute(tuple) {
-    if (this.kind === "slow") setTimeout(() => this.collector.ack(tuple), 3500);
+    if (this.kind === "slow") setTimeout(() => this.collector.ack(tuple), ${ackDelayMs});
     else if (this.kind !== "forgetful") this.collector.ack(tuple);
   }
   declareOutputFields() {}
@@ -87,14 +89,15 @@ describe("the doctor of topologies", () => {
         for (const one of await findingsOf(lab.start(["doctor", "-o", "json"]))) found.set(one.code, one);
         return wanted.every((code) => found.has(`SL-DOCTOR-${code}`)) ? true : undefined;
       },
-      upMs * 2,
+      timeouts.cluster,
       `all of ${wanted}`,
     ).catch((error: unknown) => assert.fail(`${String(error)}; it found ${[...found.keys()]}`));
     assert.ok(!found.has("SL-DOCTOR-ZNODE"), "what it said to do has mended it");
     const what = (code: string) => found.get(`SL-DOCTOR-${code}`)?.what ?? "";
     assert.match(what("FILE-MISSING"), /broken of broken .*words\.txt/);
     assert.match(what("COMPONENT-ERROR"), /careless of careless .*no such table: words/);
-    assert.match(what("TUPLES-LATE"), /for-slow in careless take (3[4-9]\d\d|4\d{3}) ms/);
+    const completeMs = Number(/for-slow in careless take (\d+) ms/.exec(what("TUPLES-LATE"))?.[1]);
+    assert.ok(completeMs >= ackDelayMs - 100 && completeMs < ackDelayMs + 500 * timeoutFactor, what("TUPLES-LATE"));
     assert.match(what("TUPLES-FAILED"), /for-forgetful in careless/);
     assert.match(what("DRPC-FUNCTION"), /function nobody/);
     assert.match(what("WORKER-LOOP"), /ended \d+ times .*words\.txt/);

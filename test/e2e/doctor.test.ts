@@ -4,8 +4,8 @@ import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import { unzipSync } from "fflate";
-import { eventually } from "../kit/index.ts";
-import { type ClusterHome, clusterHome, upMs } from "./cluster-processes.ts";
+import { eventually, timeouts } from "../kit/index.ts";
+import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
 import { findingsOf, type Told } from "./doctor-answers.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
@@ -55,7 +55,7 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
   {
     await using _yaml = await replaced(`${lab.folder()}/node2/conf/storm.yaml`, (text) => `${text}\nui.port:8080\n`);
     await using starting = lab.start(["start", "supervisor1"]);
-    await starting.exit(upMs);
+    await starting.exit(timeouts.cluster);
     const admin = ["admin.enableServer=true", "admin.serverAddress=127.0.0.1", `admin.serverPort=${httpPort}`];
     await using _other = await (await ZooKeeperProcess.prepare(lab.directory, admin)).serving();
     await using _blocker = await listenOn(drpcPort);
@@ -107,7 +107,7 @@ async function report(lab: ClusterHome): Promise<void> {
   await writeFile(`${lab.folder()}/node2/conf/storm.yaml`, "a.password: hunter2\n", { flag: "a" });
   await writeFile(`${lab.folder()}/node1/logs/nimbus.log`, "connected as anna with hunter2\n", { flag: "a" });
   await using child = lab.start(["doctor", "--report", "report.zip"]);
-  await child.exit(upMs);
+  await child.exit(timeouts.cluster);
   const files = unzipSync(await readFile(lab.directory.join("report.zip")));
   const names = Object.keys(files);
   for (const name of [
@@ -144,7 +144,7 @@ async function untilFound(lab: ClusterHome, wanted: string): Promise<Told[]> {
       last = codes(found).join(" ");
       return last === list ? found : undefined;
     },
-    upMs,
+    timeouts.cluster,
     `the doctor to find "${list}"`,
   ).catch((error: unknown) => assert.fail(`${String(error)}; it found "${last}"`));
 }

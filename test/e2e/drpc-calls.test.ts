@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
 import { DRPCClient } from "../../src/client/index.ts";
-import { deadline, freePort, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { deadline, freePort, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { answerCalls } from "./drpc-answers.ts";
 import { freePorts, startDRPCProcess } from "./drpc-process.ts";
 import { runtime } from "./zookeeper-process.ts";
@@ -17,7 +17,7 @@ const functionName = "digest";
 /** The clients together make this many calls between two kills. The server answers again long before the next kill. */
 const callsBetweenKills = 20_000;
 const callsBetweenBreaks = 3000;
-const endMs = 60_000 + callCount * 3;
+const endMs = timeouts.command + callCount * 3;
 const longBytes = 1_000_000;
 
 /** A value that only this call can have. It shows when a call gets another call's answer. */
@@ -79,9 +79,9 @@ describe("calls", () => {
     );
     // When a client's later probe is answered, all its earlier calls are waiting at the server.
     await using probe = answerCalls(invocationsPort, "probe", (args) => args);
-    await deadline(Promise.all(clients.map((client) => client.execute("probe", "x"))), 60_000, "the probes");
+    await deadline(Promise.all(clients.map((client) => client.execute("probe", "x"))), timeouts.command, "the probes");
     await using answers = answerCalls(invocationsPort, functionName, digest);
-    const right = await deadline(Promise.all(calls), 60_000, "ten thousand calls");
+    const right = await deadline(Promise.all(calls), timeouts.command, "ten thousand calls");
     assert.equal(right.filter(Boolean).length, 10_000);
     assert.ok(probe !== answers);
   });
@@ -95,7 +95,7 @@ describe("calls", () => {
     const args = Array.from({ length: 8 }, (_, number) => `${number}${"é".repeat(longBytes / 2 - 10)}`);
     const results = await deadline(
       Promise.all(args.map((each) => client.execute("turned", each))),
-      60_000,
+      timeouts.command,
       "long calls",
     );
     for (const [number, result] of results.entries()) assert.ok(result === `${args[number]!.slice(1)}${number}`);

@@ -3,12 +3,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { DRPCClient } from "../../src/client/index.ts";
-import { eventually, repositoryRoot, startStormLab } from "../kit/index.ts";
+import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
 
 const driver = join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts");
 const reach = join(repositoryRoot, "labs", "drpc", "solution", "reach-topology.ts");
-const stepMs = 60_000;
 const url = "http://baidu.com";
 /** The number is also in `test/unit/labs/reach.test.ts`. */
 const urlReach = 8340;
@@ -16,7 +15,7 @@ const urlReach = 8340;
 describe("the exclamation lab without a cluster", () => {
   it("calls its function in a LocalCluster and ends", async () => {
     await using run = startStormLab(["local", driver]);
-    await run.assertExit(0, stepMs);
+    await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout, "Results for 'hello': hello!\n");
   });
 
@@ -51,13 +50,18 @@ describe("the DRPC labs on a cluster", () => {
       process.kill(pid ?? 0, "SIGKILL");
       const ends = await Promise.all(under);
       const told = ends.filter((end) => end !== "right");
-      assert.ok(
-        told.every((end) => ["FAILED_REQUEST", "SL-RPC-LOST", "SL-DRPC-NO-SERVER"].includes(end)),
+      assertEvery(
+        told,
+        (end) => ["FAILED_REQUEST", "SL-RPC-LOST", "SL-DRPC-NO-SERVER"].includes(end),
         `${told.length} calls were not answered: ${[...new Set(told)].join(", ")}`,
       );
       await lab.run(["start"]);
       // Calls fail as long as the killed worker is away, and nothing above waits for it.
-      await eventually(async () => (await call("back")) === "right" || undefined, stepMs, `an answer after ${id}`);
+      await eventually(
+        async () => (await call("back")) === "right" || undefined,
+        timeouts.command,
+        `an answer after ${id}`,
+      );
       assert.equal(await lab.run(["drpc", "call", "exclamation", "again", "--timeout", "60"]), "again!\n");
     }
   });
@@ -70,7 +74,7 @@ async function callers(lab: ClusterHome) {
   const calls = new DRPCClient("127.0.0.1", port);
   const call = async (args: string): Promise<string> => {
     try {
-      const answer = await calls.execute("exclamation", args, { timeoutMs: stepMs });
+      const answer = await calls.execute("exclamation", args, { timeoutMs: timeouts.command });
       return answer === `${args}!` ? "right" : `a wrong answer: ${answer}`;
     } catch (error) {
       const { code, value } = error as { readonly code?: string; readonly value?: { readonly type?: string } };

@@ -1,5 +1,5 @@
 /** Runs `storm-lab drpc --standalone` as a process of its own. */
-import { type RunningProcess, startStormLab, type TemporaryDirectory } from "../kit/index.ts";
+import { type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
 interface Ports {
   readonly httpPort: number;
@@ -13,8 +13,6 @@ interface DRPCProcess extends AsyncDisposable {
   readonly ports: Promise<Ports>;
 }
 
-const startMs = 60_000;
-
 /** The server chooses the ports itself. */
 export const freePorts = ["drpc.port=0", "drpc.invocations.port=0", "drpc.http.port=0"];
 
@@ -25,7 +23,7 @@ export function startDRPCProcess(folder: TemporaryDirectory, conf: readonly stri
     env: { NO_COLOR: "1", STORM_LAB_OUTPUT: undefined },
     cwd: folder.path,
   });
-  const ports = process.line(/^{"daemon":"drpc".*$/m, startMs).then(([line]) => JSON.parse(line) as Ports);
+  const ports = process.line(/^{"daemon":"drpc".*$/m, timeouts.command).then(([line]) => JSON.parse(line) as Ports);
   ports.catch(() => {});
   return { process, ports, [Symbol.asyncDispose]: () => process[Symbol.asyncDispose]() };
 }

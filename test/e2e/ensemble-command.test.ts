@@ -14,9 +14,9 @@ import {
   startStormLab,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 
-const stepMs = 90_000;
 const plain = { NO_COLOR: "1", FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined, STORM_LAB_OUTPUT: undefined };
 
 interface Server {
@@ -35,7 +35,7 @@ function ensemble(directory: TemporaryDirectory, ...words: string[]): RunningPro
 
 async function servers(directory: TemporaryDirectory, ...words: string[]): Promise<readonly Server[]> {
   await using child = ensemble(directory, ...words, "-o", "json");
-  await child.assertExit(0, stepMs);
+  await child.assertExit(0, timeouts.command);
   return JSON.parse(child.stdout);
 }
 
@@ -45,7 +45,7 @@ function roles(list: readonly Server[]): string[] {
 
 async function zk(port: number | undefined, ...words: string[]): Promise<string> {
   await using child = startStormLab(["zk", ...words, "--server", `127.0.0.1:${port}`], { env: plain });
-  await child.assertExit(0, stepMs);
+  await child.assertExit(0, timeouts.command);
   return child.stdout;
 }
 
@@ -59,7 +59,11 @@ function alive(pid: number | null): boolean {
 }
 
 async function gone(list: readonly Server[]): Promise<void> {
-  await eventually(() => (list.some(({ pid }) => alive(pid)) ? undefined : true), stepMs, "the servers to be gone");
+  await eventually(
+    () => (list.some(({ pid }) => alive(pid)) ? undefined : true),
+    timeouts.command,
+    "the servers to be gone",
+  );
 }
 
 /** The tests use the same ports, one after the other. */
@@ -117,27 +121,27 @@ describe("storm-lab zookeeper ensemble", () => {
     await using directory = await temporaryDirectory();
     const words = ["--servers", "3", "--port-base", base, ...small];
     await using front = ensemble(directory, ...words);
-    await front.line(/^server \d leads/, stepMs);
-    await front.line(/^Ctrl-C stops the servers$/, stepMs);
+    await front.line(/^server \d leads/, timeouts.command);
+    await front.line(/^Ctrl-C stops the servers$/, timeouts.command);
     const running = await servers(directory, "status");
     const leader = running.find(({ role }) => role === "leader");
     await servers(directory, "stop", String(leader?.id));
-    await front.line(new RegExp(`^server ${leader?.id} is stopped`), stepMs);
+    await front.line(new RegExp(`^server ${leader?.id} is stopped`), timeouts.command);
     const next = await eventually(
       async () => (await servers(directory, "status")).find(({ role }) => role === "leader"),
-      stepMs,
+      timeouts.command,
       "another leader",
     );
-    await front.line(new RegExp(`^server ${next.id} leads`), stepMs);
+    await front.line(new RegExp(`^server ${next.id} leads`), timeouts.command);
     front.signal("SIGINT");
-    await front.assertExit(130, stepMs);
+    await front.assertExit(130, timeouts.command);
     await gone(running);
   });
 
   it("leaves no server behind when it is killed in front", async () => {
     await using directory = await temporaryDirectory();
     await using front = ensemble(directory, "--servers", "1", "--port-base", base, ...small);
-    await front.line(/^server 1 stands alone/, stepMs);
+    await front.line(/^server 1 stands alone/, timeouts.command);
     const running = await servers(directory, "status");
     await front.kill();
     await gone(running);
@@ -151,7 +155,7 @@ describe("storm-lab zookeeper ensemble", () => {
     assert.equal((await stat(script)).mode & 0o111, 0o111);
     const said = async (word: string, code: number): Promise<string> => {
       await using child = startProcess(script, [word], { cwd: "/" });
-      await child.assertExit(code, stepMs);
+      await child.assertExit(code, timeouts.command);
       return child.stdout;
     };
     try {
@@ -159,15 +163,15 @@ describe("storm-lab zookeeper ensemble", () => {
       assert.match(await said("start", 0), /Starting zookeeper \.\.\. STARTED/);
       assert.match(await said("start", 1), /already running as process \d+/);
       const isKnown = async () => roles(await servers(directory, "status")).join() === "standalone" || undefined;
-      await eventually(isKnown, stepMs, "the command to know that it serves");
+      await eventually(isKnown, timeouts.command, "the command to know that it serves");
       assert.match(await said("status", 0), /Mode: standalone/);
       assert.match(await said("start-foreground", 1), /already running as process \d+/);
       assert.match(await said("stop", 0), /Stopping zookeeper \.\.\. STOPPED/);
       await using front = startProcess(script, ["start-foreground"], { cwd: "/" });
-      await front.line(/^zookeeper serves clients/, stepMs);
+      await front.line(/^zookeeper serves clients/, timeouts.command);
       assert.deepEqual(roles(await servers(directory, "status")), ["standalone"]);
       await servers(directory, "stop");
-      await front.assertExit(143, stepMs);
+      await front.assertExit(143, timeouts.command);
       assert.match(await said("stop", 0), /no zookeeper to stop/);
     } finally {
       await servers(directory, "stop");
@@ -179,7 +183,7 @@ describe("storm-lab zookeeper ensemble", () => {
     await using directory = await temporaryDirectory();
     const refused = async (code: number, pattern: RegExp, ...words: string[]): Promise<void> => {
       await using child = ensemble(directory, ...words);
-      await child.assertExit(code, stepMs);
+      await child.assertExit(code, timeouts.command);
       assert.match(child.stderr, pattern);
       assert.equal(child.stderr.trimEnd().split("\n").length, 3, child.stderr);
     };

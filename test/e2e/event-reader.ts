@@ -1,13 +1,11 @@
 /** Reads server-sent events like a browser. Source: HTML standard, "Server-sent events". */
-import { deadline } from "../kit/index.ts";
+import { deadline, timeouts } from "../kit/index.ts";
 
 export interface ServerSentEvent {
   readonly id: string;
   readonly event: string;
   readonly data: Readonly<Record<string, unknown>>;
 }
-
-const eventMs = 60_000;
 
 export class EventReader implements AsyncDisposable {
   /** All events in their order. */
@@ -44,7 +42,7 @@ export class EventReader implements AsyncDisposable {
       this.#waiting.add(look);
       look();
     });
-    return deadline(found, eventMs, `the event ${event}`);
+    return deadline(found, timeouts.command, `the event ${event}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

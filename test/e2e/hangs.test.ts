@@ -1,9 +1,9 @@
 /** Checks that an author's call that never returns is named, in a local run and on a cluster. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { eventually, temporaryDirectory } from "../kit/index.ts";
+import { eventually, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { clusterHome } from "./cluster-processes.ts";
-import { assertThreeLines, startLocal, timeoutMs, topologyFile } from "./local-runs.ts";
+import { assertThreeLines, startLocal, topologyFile } from "./local-runs.ts";
 
 const bolt = "execute() { while (true) {} }";
 const named = /component "b" \(task \d\) has been in execute for \d+ s/;
@@ -13,10 +13,10 @@ describe("a loop without end in a bolt", () => {
   it("is named by a local run, and Ctrl-C ends the run", async () => {
     await using directory = await temporaryDirectory();
     await using run = startLocal([await topologyFile(directory, { bolt })]);
-    await run.line(line, timeoutMs);
+    await run.line(line, timeouts.command);
     assert.match(run.stderr, named);
     run.signal("SIGINT");
-    assert.equal((await run.exit(timeoutMs)).signal, "SIGINT");
+    assert.equal((await run.exit(timeouts.command)).signal, "SIGINT");
   });
 
   for (const threads of [1, 3]) {
@@ -24,7 +24,7 @@ describe("a loop without end in a bolt", () => {
       await using directory = await temporaryDirectory();
       const conf = `{ "storm-lab.worker.threads": ${threads}, "storm-lab.executor.hang.secs": 1 }`;
       await using run = startLocal([await topologyFile(directory, { bolt, conf })]);
-      await run.assertExit(11, timeoutMs);
+      await run.assertExit(11, timeouts.command);
       assertThreeLines(run.stderr, "SL-EXECUTOR-HANGS");
       assert.match(run.stderr, named);
       assert.match(run.stderr, line);
@@ -39,18 +39,18 @@ describe("a loop without end in a bolt", () => {
     const conf = '{ "topology.worker.timeout.secs": 120 }';
     await lab.run(["submit", await topologyFile(lab.directory, { bolt, conf })]);
     await using log = lab.start(["logs", "-f", "-n", "1000"]);
-    await log.line(named, 2 * timeoutMs);
+    await log.line(named, timeouts.cluster);
     const errorOfBolt = async (): Promise<string | undefined> =>
       JSON.parse(await lab.run(["get-errors", "test"]))["Comp-Errors"].b;
-    assert.match(await eventually(errorOfBolt, timeoutMs, "the bolt's error"), line);
+    assert.match(await eventually(errorOfBolt, timeouts.command, "the bolt's error"), line);
     assert.match(await lab.run(["status"]), named);
     await lab.run(["kill", "test", "-w", "0"]);
     const limited = conf.replace("}", ', "storm-lab.executor.hang.secs": 2 }');
     await lab.run(["submit", await topologyFile(lab.directory, { bolt, conf: limited }), "--name", "limited"]);
     const restarted = async () =>
       /Worker died: component "b".*Launching worker/s.test(await lab.run(["logs", "limited", "-n", "1000"]));
-    await log.line(/Halting process: Worker died: component "b"/, timeoutMs);
-    await eventually(async () => (await restarted()) || undefined, timeoutMs, "the worker's next start");
+    await log.line(/Halting process: Worker died: component "b"/, timeouts.command);
+    await eventually(async () => (await restarted()) || undefined, timeouts.command, "the worker's next start");
     assert.match(JSON.parse(await lab.run(["get-errors", "limited"]))["Comp-Errors"].b, line);
   });
 });

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pause, SeededRandom } from "../../src/base/index.ts";
 import { DRPCClient } from "../../src/client/index.ts";
-import { repositoryRoot, seeds } from "../kit/index.ts";
+import { repositoryRoot, seeds, timeouts } from "../kit/index.ts";
 import { accountOf } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { clusterHome, type ListedProcess } from "./cluster-processes.ts";
@@ -25,7 +25,6 @@ const perSecond = 100;
 const strangers = 12;
 const visitEveryMs = 60;
 const callEveryMs = 20;
-const callTimeoutMs = 20_000;
 /** The maximum growth of a process's memory during all attacks. */
 const grownMiBMax = 60;
 /**
@@ -45,7 +44,9 @@ function residentMiB({ pid }: ListedProcess): number {
 async function openPorts(ports: readonly number[]): Promise<number[]> {
   const open: number[] = [];
   for (const port of ports) {
-    const socket = await runtime.net.connect({ host: "127.0.0.1", port, timeoutMs: callTimeoutMs }).catch(() => null);
+    const socket = await runtime.net
+      .connect({ host: "127.0.0.1", port, timeoutMs: timeouts.response })
+      .catch(() => null);
     socket?.handle({ data: () => {}, close: () => {} });
     socket?.destroy();
     if (socket !== null) open.push(port);
@@ -66,7 +67,9 @@ async function callFor(client: DRPCClient, forMs: number): Promise<number> {
   return tookMs.sort((a, b) => a - b)[Math.floor(tookMs.length * 0.99)] ?? 0;
 }
 
-test("a cluster serves on, whoever knocks at its ports", { timeout: seconds * 3000 + 240_000 }, async (context) => {
+test("a cluster serves on, whoever knocks at its ports", {
+  timeout: seconds * 3000 + timeouts.largeCluster,
+}, async (context) => {
   const [seed = 1] = seeds({ smoke: 1 });
   await using lab = await clusterHome();
   await lab.up();
@@ -78,7 +81,7 @@ test("a cluster serves on, whoever knocks at its ports", { timeout: seconds * 30
   await acked.reach(1, "a first sentence to be acked");
   const before = await lab.processes();
   const drpc = before.find(({ role }) => role === "drpc");
-  await using client = new DRPCClient("127.0.0.1", drpc?.ports[0] ?? 0, { runtime, timeoutMs: callTimeoutMs });
+  await using client = new DRPCClient("127.0.0.1", drpc?.ports[0] ?? 0, { runtime, timeoutMs: timeouts.response });
   await callFor(client, 2000);
   const quietMs = await callFor(client, quietSeconds * 1000);
   const memory = new Map(before.map((row) => [row.id, residentMiB(row)]));

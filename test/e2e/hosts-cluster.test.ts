@@ -15,9 +15,8 @@ import {
 } from "../../provision/index.ts";
 import { realRuntime } from "../../src/base/index.ts";
 import { examineParts } from "../../src/doctor/index.ts";
-import { repositoryRoot, startStormLab, temporaryDirectory } from "../kit/index.ts";
+import { repositoryRoot, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { LocalHost } from "../kit/local-hosts.ts";
-import { commandMs, upMs } from "./cluster-processes.ts";
 
 /** Makes three hosts, and the machine that manages them. */
 async function threeHosts() {
@@ -61,7 +60,7 @@ async function threeHosts() {
 
 const why = LocalHost.whyNot();
 
-describe("a cluster on three hosts", { skip: why ?? false, timeout: 4 * upMs }, () => {
+describe("a cluster on three hosts", { skip: why ?? false }, () => {
   it("comes up, is mended, runs a topology, and goes, also from a host that was off", async () => {
     const { directory, hosts, place, up, down, rows } = await threeHosts();
     try {
@@ -106,7 +105,7 @@ describe("a cluster on three hosts", { skip: why ?? false, timeout: 4 * upMs }, 
 
       const words = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
       await using submit = startStormLab(["submit", words, "--config", layout.clientYaml]);
-      await submit.assertExit(0, commandMs);
+      await submit.assertExit(0, timeouts.command);
       assert.ok(
         submit.stdout.includes(`storm-lab list --config ${layout.clientYaml}   storm-lab kill `),
         submit.stdout,

@@ -13,12 +13,12 @@ import {
   startProcess,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 import { topologyFile } from "./local-runs.ts";
 
-const installTimeoutMs = 540_000;
 const skip =
-  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: .ci/run runs it, with STORM_LAB_INSTALL=1";
+  process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:full, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
   it("builds, counts words and tests by three first commands at once, with install scripts disabled", async () => {
@@ -26,7 +26,7 @@ describe("a fresh clone", { skip }, () => {
     await using build = npm(dir, ["run", "-s", "build"]);
     await using start = npm(dir, ["start"]);
     await using tests = npm(dir, ["test", "--", "test/unit/kit"]);
-    await Promise.all([build, start, tests].map((each) => each.assertExit(0, installTimeoutMs)));
+    await Promise.all([build, start, tests].map((each) => each.assertExit(0, timeouts.job)));
     const installs = (build.stderr + start.stderr + tests.stderr).match(/installing packages/g) ?? [];
     assert.equal(installs.length, 1, "one of them installs, the others wait");
     assert.equal(existsSync(dir.join("clone", ".prepare.lock")), false);
@@ -38,7 +38,7 @@ describe("a fresh clone", { skip }, () => {
       cwd: dir.join("clone"),
       env: oldNodeFirst(),
     });
-    await command.assertExit(0, installTimeoutMs);
+    await command.assertExit(0, timeouts.job);
     assert.match(command.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v(2[4-9]|[3-9]\d)\./);
   });
 });
@@ -47,7 +47,7 @@ describe("Node 24.0, the oldest that runs the program itself", { skip }, () => {
   it("runs a topology on several threads", async () => {
     await using dir = await temporaryDirectory();
     const run = (program: string, ...args: string[]) =>
-      outputOf(startProcess(program, args, { cwd: dir.path }), installTimeoutMs);
+      outputOf(startProcess(program, args, { cwd: dir.path }), timeouts.job);
     const archive = await run("npm", "pack", "--silent", `node-linux-${process.arch}@24.0.0`);
     await run("tar", "xzf", archive.trim(), "package/bin/node");
     const file = await topologyFile(dir, { conf: '{ "storm-lab.worker.threads": 3 }' });
@@ -59,7 +59,7 @@ describe("Node 24.0, the oldest that runs the program itself", { skip }, () => {
 async function freshClone(): Promise<TemporaryDirectory> {
   const dir = await temporaryDirectory();
   await using clone = startProcess("git", ["clone", "-q", repositoryRoot, dir.join("clone")]);
-  await clone.assertExit(0, installTimeoutMs);
+  await clone.assertExit(0, timeouts.job);
   return dir;
 }
 

@@ -4,12 +4,10 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { serveThrift } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { eventually, startStormLab, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { eventually, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { nameBehind, type SshServer, startSshServer } from "../kit/ssh-server.ts";
 import { assertThreeLines } from "./local-runs.ts";
 import { runtime } from "./zookeeper-process.ts";
-
-const patienceMs = 60_000;
 
 describe("a cluster behind a jump host", () => {
   /** Makes the home folder of a person with such a cluster, which has one host. */
@@ -43,7 +41,7 @@ describe("a cluster behind a jump host", () => {
     await using node = await startSshServer();
     await using home = await homeOf(jump, node, nimbus.port);
     await using list = start(home, "list");
-    await list.assertExit(0, patienceMs);
+    await list.assertExit(0, timeouts.command);
     assert.equal(list.stdout, "No topologies running.\n");
     assert.deepEqual(jump.forwarded, [`${nameBehind}:${node.port}`]);
     assert.deepEqual(node.forwarded, [`${nameBehind}:${nimbus.port}`]);
@@ -58,7 +56,7 @@ describe("a cluster behind a jump host", () => {
     ] as const) {
       await using home = await homeOf(jump, node, 1);
       await using list = start(home, "list");
-      await list.assertExit(9, patienceMs);
+      await list.assertExit(9, timeouts.command);
       assertThreeLines(list.stderr, "SL-HOST-FORWARD");
     }
   });
@@ -68,9 +66,9 @@ describe("a cluster behind a jump host", () => {
     await using node = await startSshServer();
     await using home = await homeOf(jump, node, 1);
     await using ps = start(home, "ps");
-    await eventually(async () => jump.forwarded[0], patienceMs, "the way to the host to be asked for");
+    await eventually(async () => jump.forwarded[0], timeouts.command, "the way to the host to be asked for");
     ps.signal("SIGINT");
-    await ps.assertExit(130, patienceMs);
+    await ps.assertExit(130, timeouts.command);
     assert.equal(ps.stdout + ps.stderr, "");
   });
 });

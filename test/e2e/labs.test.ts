@@ -3,11 +3,9 @@ import { spawnSync } from "node:child_process";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { labTable } from "../../labs/lab-table.ts";
-import { eventually, repositoryRoot, startStormLab } from "../kit/index.ts";
-import { clusterHome, upMs } from "./cluster-processes.ts";
+import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 import { assertEveryStageHolds } from "./verified-lab.ts";
-
-const verifyMs = 590_000;
 
 /** Labs spend most of their time waiting. So several are solved at once, each on its own cluster. */
 const labsAtOnce = 3;
@@ -19,11 +17,11 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
   )) {
     const absent = programs.find((program) => spawnSync(program, ["--version"]).status !== 0);
     const skip = absent === undefined ? false : `${absent} is not installed`;
-    it(`proves ${id}: starters fail with the intended words, solutions pass`, { skip, timeout: verifyMs }, async () => {
+    it(`proves ${id}: starters fail with the intended words, solutions pass`, { skip }, async () => {
       await using lab = await clusterHome();
       if (needs !== null) await lab.up();
       await using run = lab.start(["lab", "verify", id, "--in", "typescript", "--cluster", "classroom"]);
-      await run.assertExit(0, verifyMs);
+      await run.assertExit(0, timeouts.job);
       assertEveryStageHolds(run.stdout);
     });
   }
@@ -49,10 +47,10 @@ describe("storm-lab lab", () => {
     await lab.run(["submit", `${folder}/topology.ts`, "--no-wait"]);
     const checked = async () => {
       await using check = lab.start(["lab", "check"]);
-      await check.exit(verifyMs);
+      await check.exit(timeouts.job);
       return /newest\s+error:\s+worker\s.*\sno\s+dictionary/s.test(check.stdout) ? true : undefined;
     };
-    await eventually(checked, upMs, "the check to tell what workers die of");
+    await eventually(checked, timeouts.cluster, "the check to tell what workers die of");
     await lab.run(["lab", "solution"], 2);
     await lab.run(["lab", "solution", "--anyway"]);
     assert.match(await readFile(`${folder}/solution/topology.ts`, "utf8"), /TopologyBuilder/);
@@ -63,7 +61,7 @@ describe("storm-lab lab", () => {
     assert.doesNotMatch(await readFile(`${folder}/topology.ts`, "utf8"), /mine/);
     const report = JSON.parse(await lab.run(["lab", "report", "-o", "json"])) as { steps: { done: boolean }[] };
     assert.equal(report.steps.length, 6);
-    assert.ok(report.steps.every(({ done }) => !done));
+    assertEvery(report.steps, ({ done }) => !done);
   });
 
   it("takes the student's scheduler off the cluster at a reset, and applies no other edit of cluster.yaml", async () => {
@@ -88,12 +86,12 @@ describe("storm-lab lab", () => {
     assert.match(await lab.run(["lab", "start", "3", "--in", "java"], 2), /the labs in Java are: 2, 6/);
     const place = { cwd: lab.directory.path, env: { STORM_LAB_HOME: lab.home, PATH: lab.directory.path } };
     await using bare = startStormLab(["lab", "start", "2", "--in", "java"], place);
-    await bare.assertExit(3, upMs);
+    await bare.assertExit(3, timeouts.cluster);
     assert.match(bare.stderr, /lab 2 needs javac, mvn/);
   });
 
   it("hands every text of a lab out with the package", async () => {
     await using pack = startStormLab(["lab", "verify", "--static"], { cwd: repositoryRoot });
-    await pack.assertExit(0, 60_000);
+    await pack.assertExit(0, timeouts.command);
   });
 });

@@ -12,9 +12,9 @@ import {
   startProcess,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 
-const timeoutMs = 60_000;
 const launcher = join(repositoryRoot, "bin", "storm-lab.mjs");
 const relayModule = join(repositoryRoot, "bin", "relay.mjs");
 const pretendsToBeOld =
@@ -30,7 +30,7 @@ describe("the launcher", () => {
     describe(`under ${name}`, () => {
       it("runs the program on a Node that is new enough", async () => {
         await using child = start(launcher, ["version", "--output", "json"]);
-        await child.assertExit(0, timeoutMs);
+        await child.assertExit(0, timeouts.process);
         assert.match(JSON.parse(child.stdout).node, /^v(2[4-9]|[3-9]\d)\./);
         assert.equal(child.stderr, "");
       });
@@ -39,13 +39,13 @@ describe("the launcher", () => {
         await using dir = await temporaryDirectory();
         symlinkSync(launcher, dir.join("storm-lab"));
         await using child = start(dir.join("storm-lab"), ["version"], dir.path);
-        await child.assertExit(0, timeoutMs);
+        await child.assertExit(0, timeouts.process);
         assert.match(child.stdout, /^storm-lab \d/);
       });
 
       it("passes the exit code through", async () => {
         await using child = start(launcher, ["no-such-command"]);
-        await child.assertExit(2, timeoutMs);
+        await child.assertExit(2, timeouts.process);
         assert.match(child.stderr, /^✗ SL-USAGE .*\n {2}why .*\n {2}try .*\n$/);
       });
     });
@@ -53,7 +53,7 @@ describe("the launcher", () => {
 
   it("is a program of its own", async () => {
     await using child = startProcess(launcher, ["version"]);
-    await child.assertExit(0, timeoutMs);
+    await child.assertExit(0, timeouts.process);
   });
 
   it("finds the Node that npm put higher up", async () => {
@@ -68,7 +68,7 @@ describe("the launcher", () => {
       join(home, "bin", "storm-lab.mjs"),
       "version",
     ]);
-    await child.assertExit(0, timeoutMs);
+    await child.assertExit(0, timeouts.process);
   });
 
   it("says in three lines that no Node is new enough", async () => {
@@ -80,7 +80,7 @@ describe("the launcher", () => {
       join(home, "bin", "storm-lab.mjs"),
       "version",
     ]);
-    await child.assertExit(10, timeoutMs);
+    await child.assertExit(10, timeouts.process);
     assert.match(child.stderr, /^✗ SL-NODE-TOO-OLD Node 20\.0\.0 .*\n {2}why {2}.*\n {2}try {2}.*\n$/);
   });
 
@@ -88,7 +88,7 @@ describe("the launcher", () => {
     await using dir = await temporaryDirectory();
     const home = installedCopy(dir);
     await using child = startProcess(process.execPath, [join(home, "bin", "storm-lab.mjs"), "version"]);
-    await child.assertExit(3, timeoutMs);
+    await child.assertExit(3, timeouts.process);
     assert.match(child.stderr, /^✗ SL-NOT-BUILT .*\n {2}why {2}.*\n {2}try {2}.*\n$/);
   });
 });
@@ -101,25 +101,25 @@ describe("a relayed program", () => {
         dir,
         `process.on("${signal}", () => { console.log("cleaning up"); setTimeout(() => process.exit(7), 100); });`,
       );
-      await child.line(/ready (\d+)/, timeoutMs);
+      await child.line(/ready (\d+)/, timeouts.process);
       child.signal(signal);
-      await child.line(/cleaning up/, timeoutMs);
-      await child.assertExit(7, timeoutMs);
+      await child.line(/cleaning up/, timeouts.process);
+      await child.assertExit(7, timeouts.process);
     }
   });
 
   it("ends its launcher as it ended itself", async () => {
     await using dir = await temporaryDirectory();
     await using child = startRelayed(dir, "");
-    const [, pid] = await child.line(/ready (\d+)/, timeoutMs);
+    const [, pid] = await child.line(/ready (\d+)/, timeouts.process);
     process.kill(Number(pid), "SIGKILL");
-    assert.deepEqual(await child.exit(timeoutMs), { code: null, signal: "SIGKILL" });
+    assert.deepEqual(await child.exit(timeouts.process), { code: null, signal: "SIGKILL" });
   });
 
   it("does not outlive its launcher", async () => {
     await using dir = await temporaryDirectory();
     await using child = startRelayed(dir, "");
-    await child.line(/ready (\d+)/, timeoutMs);
+    await child.line(/ready (\d+)/, timeouts.process);
     // `kill` resolves when the output is closed. For this, the program that shares the output must have ended.
     assert.deepEqual(await child.kill(), { code: null, signal: "SIGKILL" });
   });
@@ -127,10 +127,10 @@ describe("a relayed program", () => {
   it("outlives a hangup when it writes to no terminal, as nohup wants", async () => {
     await using dir = await temporaryDirectory();
     await using child = startRelayed(dir, 'process.on("SIGTERM", () => process.exit(3));');
-    await child.line(/ready (\d+)/, timeoutMs);
+    await child.line(/ready (\d+)/, timeouts.process);
     child.signal("SIGHUP");
     child.signal("SIGTERM");
-    await child.assertExit(3, timeoutMs);
+    await child.assertExit(3, timeouts.process);
   });
 });
 

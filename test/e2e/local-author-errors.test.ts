@@ -2,15 +2,15 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
-import { assertThreeLines, startLocal, timeoutMs, topologyFile } from "./local-runs.ts";
+import { type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { assertThreeLines, startLocal, topologyFile } from "./local-runs.ts";
 
 const refused = 11;
 const everyWorkers = ["1", "2"];
 
 async function failedRun(file: string, workers: string, code: string, exitCode: number): Promise<string> {
   await using run = startLocal([file, "--workers", workers]);
-  await run.assertExit(exitCode, timeoutMs);
+  await run.assertExit(exitCode, timeouts.command);
   assertThreeLines(run.stderr, code);
   assert.equal(run.stderr.match(/^✗/gm)?.length, 1, run.stderr);
   return run.stderr;
@@ -115,7 +115,7 @@ describe("an error that nobody catches", () => {
     const file = await topologyFile(directory, { bolt, wire });
     for (const workers of everyWorkers) {
       await using run = startLocal([file, "--workers", workers, "--output", "json"]);
-      await run.assertExit(refused, timeoutMs);
+      await run.assertExit(refused, timeouts.command);
       assertThreeLines(run.stderr, "SL-COMPONENT-FAILED");
       const { components } = JSON.parse(run.stdout) as { components: { s: { acked: number } } };
       assert.equal(components.s.acked, 5);

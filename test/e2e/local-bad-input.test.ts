@@ -2,15 +2,15 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startProcess, temporaryDirectory } from "../kit/index.ts";
-import { assertThreeLines, plain, solution, startLocal, timeoutMs, topologyFile } from "./local-runs.ts";
+import { startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { assertThreeLines, plain, solution, startLocal, topologyFile } from "./local-runs.ts";
 
 const usage = 2;
 const refused = 11;
 
 async function assertRefused(args: readonly string[], code: string, exitCode: number): Promise<string> {
   await using run = startLocal(args);
-  await run.assertExit(exitCode, timeoutMs);
+  await run.assertExit(exitCode, timeouts.command);
   assertThreeLines(run.stderr, code);
   return run.stderr;
 }
@@ -31,7 +31,7 @@ describe("a file that cannot be used", () => {
       await writeFile(directory.join("broken.gz"), "this is not gzip");
       await topologyFile(directory, {});
       await using pipe = startProcess("mkfifo", [directory.join("pipe")]);
-      await pipe.assertExit(0, timeoutMs);
+      await pipe.assertExit(0, timeouts.command);
       const path = input.startsWith("/") ? input : directory.join(input);
       for (const workers of ["1", "2"]) {
         const stderr = await assertRefused([solution, "--input", path, "--workers", workers], code, usage);
@@ -203,7 +203,7 @@ describe("a topology", () => {
     const wire =
       'for (const [id, from] of [["c", "d"], ["d", "c"]]) builder.setBolt(id, () => new Base()).shuffleGrouping(from);';
     await using run = startLocal([await topologyFile(directory, { wire })]);
-    await run.assertExit(0, timeoutMs);
+    await run.assertExit(0, timeouts.command);
     assert.match(run.stdout, /^! the components c → d form a cycle$/m);
   });
 });
@@ -340,7 +340,7 @@ export default () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() { throw new Error('odd'); }" });
     await using run = startLocal([file, "--verbose"]);
-    await run.assertExit(refused, timeoutMs);
+    await run.assertExit(refused, timeouts.command);
     assert.match(run.stderr, /caused by: Error: odd[\s\S]*executor/);
   });
 
@@ -353,7 +353,7 @@ export default () => {
     const file = await topologyFile(directory, { bolt, wire });
     for (const workers of ["1", "2"]) {
       await using run = startLocal([file, "--workers", workers]);
-      await run.exit(timeoutMs);
+      await run.exit(timeouts.command);
       assertThreeLines(run.stderr + run.stdout, "SL-EMIT-CLOSED");
     }
   });
@@ -362,9 +362,9 @@ export default () => {
     await using directory = await temporaryDirectory();
     const conf = '{ "topology.message.timeout.secs": 1 }';
     await using run = startLocal([await topologyFile(directory, { bolt: "execute() {}", conf })]);
-    await run.line(/^ +\d+ s {2}s \d\d/, timeoutMs);
+    await run.line(/^ +\d+ s {2}s \d\d/, timeouts.command);
     run.signal("SIGINT");
-    await run.exit(timeoutMs);
+    await run.exit(timeouts.command);
     const row = /^s +1 +(\d+) +0 +(\d+) /m.exec(run.stdout);
     assert.ok(row !== null && Number(row[1]) >= 10 && Number(row[2]) >= 5, run.stdout);
   });
@@ -379,7 +379,7 @@ describe("the words of the command", () => {
 
   it("no file at all, and a word that the topology does not know", async () => {
     await using run = startProcess(process.execPath, ["bin/storm-lab.mjs", "local"], { env: plain });
-    await run.assertExit(usage, timeoutMs);
+    await run.assertExit(usage, timeouts.command);
     assertThreeLines(run.stderr, "SL-USAGE");
     await assertRefused([solution, "--inptu", "x"], "SL-TOPOLOGY-ARGUMENT", usage);
   });

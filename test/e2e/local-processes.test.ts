@@ -2,17 +2,15 @@
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { eventually, type RunningProcess, startProcess, stormLabWords, temporaryDirectory } from "../kit/index.ts";
 import {
-  assertThreeLines,
-  descendantsOf,
-  isAlive,
-  plain,
-  solution,
-  startLocal,
-  timeoutMs,
-  topologyFile,
-} from "./local-runs.ts";
+  eventually,
+  type RunningProcess,
+  startProcess,
+  stormLabWords,
+  temporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
+import { assertThreeLines, descendantsOf, isAlive, plain, solution, startLocal, topologyFile } from "./local-runs.ts";
 
 /** Emits without end, and keeps the worker busy. */
 const bolt = "execute(tuple) { this.out.ack(tuple); this.out.emit([1]); }";
@@ -52,14 +50,14 @@ export default () => {
 
 /** Returns all processes of the run, with its own, once it counts. */
 async function processesOf(run: RunningProcess, workers: number): Promise<number[]> {
-  await run.line(/^ +\d+ s {2}/, timeoutMs);
+  await run.line(/^ +\d+ s {2}/, timeouts.command);
   const children = descendantsOf(run.pid);
   assert.ok(children.length >= workers, `${children.length} child processes`);
   return [run.pid, ...children];
 }
 
 async function assertGone(pids: readonly number[]): Promise<void> {
-  await eventually(() => (pids.some(isAlive) ? undefined : true), timeoutMs, `the end of processes ${pids}`);
+  await eventually(() => (pids.some(isAlive) ? undefined : true), timeouts.command, `the end of processes ${pids}`);
 }
 
 describe("a run of two workers", () => {
@@ -68,7 +66,7 @@ describe("a run of two workers", () => {
     await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
     const pids = await processesOf(run, 2);
     run.signal("SIGINT");
-    await run.assertExit(130, timeoutMs);
+    await run.assertExit(130, timeouts.command);
     assert.match(run.stdout, /stopped after \d/);
     assert.match(run.stdout, /^e +2 /m);
     await assertGone(pids);
@@ -80,7 +78,7 @@ describe("a run of two workers", () => {
     const pids = await processesOf(run, 2);
     // The run comes last, since it ends its workers.
     for (const pid of pids.filter(isAlive).toReversed()) process.kill(pid, "SIGINT");
-    await run.assertExit(130, timeoutMs);
+    await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");
     await assertGone(pids);
   });
@@ -91,7 +89,7 @@ describe("a run of two workers", () => {
     const pids = await processesOf(run, 2);
     const worker = pids.at(-1) as number;
     process.kill(worker, "SIGKILL");
-    await run.assertExit(11, timeoutMs);
+    await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
     assert.match(run.stderr, /worker process [12] of 2 ended by SIGKILL/);
     await assertGone(pids);
@@ -111,7 +109,7 @@ describe("a run of two workers", () => {
     for (const loop of loops) {
       const bolt = `execute() { process.stdout.write('stuck\\n'); ${loop} }`;
       await using run = startLocal([await topologyFile(directory, { bolt }), "--workers", "2"]);
-      await run.line(/^stuck/, timeoutMs);
+      await run.line(/^stuck/, timeouts.command);
       const pids = [run.pid, ...descendantsOf(run.pid)];
       assert.equal(pids.length, 3);
       await run.kill();
@@ -123,7 +121,7 @@ describe("a run of two workers", () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() { process.exit(7); }" });
     await using run = startLocal([file, "--workers", "2"]);
-    await run.assertExit(11, timeoutMs);
+    await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
     assert.match(run.stderr, /ended with exit code 7/);
   });
@@ -134,10 +132,10 @@ describe("a run of two workers", () => {
       bolt: "execute() { if (process.channel !== undefined) process.stdout.write('stuck\\n'); for (;;); }",
     });
     await using run = startLocal([file, "--workers", "2"]);
-    await run.line(/^stuck/, timeoutMs);
+    await run.line(/^stuck/, timeouts.command);
     const pids = [run.pid, ...descendantsOf(run.pid)];
     run.signal("SIGINT");
-    await run.assertExit(130, timeoutMs);
+    await run.assertExit(130, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-SILENT");
     await assertGone(pids);
   });
@@ -146,7 +144,7 @@ describe("a run of two workers", () => {
     await using directory = await temporaryDirectory();
     const bolt = "execute(tuple) { console.log('got', tuple.getValue(0)); this.out.ack(tuple); }";
     await using run = startLocal([await topologyFile(directory, { bolt }), "--workers", "2"]);
-    await run.assertExit(0, timeoutMs);
+    await run.assertExit(0, timeouts.command);
     for (let value = 0; value < 5; value++) assert.match(run.stdout, new RegExp(`^got ${value}$`, "m"));
   });
 });
@@ -178,10 +176,10 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
       it(`ends a run with ${what} (${workers} worker(s))`, async () => {
         await using directory = await temporaryDirectory();
         await using run = startLocal([await topologyFile(directory, parts), "--workers", workers]);
-        await run.line(begun, timeoutMs);
+        await run.line(begun, timeouts.command);
         const pids = [run.pid, ...descendantsOf(run.pid)];
         run.signal("SIGINT");
-        await run.assertExit(130, timeoutMs);
+        await run.assertExit(130, timeouts.command);
         if (what.startsWith("an open")) assert.match(run.stdout, /^clean$/m);
         assert.doesNotMatch(run.stdout, /never opened/);
         if (what.startsWith("a cleanup")) assertThreeLines(run.stderr, "SL-CLOSE-LATE");
@@ -200,11 +198,11 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
     await using run = startProcess("setsid", [...stormLabWords(), "local", directory.join("topology.mjs")], {
       env: { ...plain, TMPDIR: temporary },
     });
-    await run.line(/^ +\d+ s {2}/, timeoutMs);
+    await run.line(/^ +\d+ s {2}/, timeouts.command);
     const pids = [run.pid, ...descendantsOf(run.pid)];
     assert.ok(pids.length > 1);
     process.kill(-run.pid, "SIGINT");
-    await run.assertExit(130, timeoutMs);
+    await run.assertExit(130, timeouts.command);
     assert.doesNotMatch(run.stdout + run.stderr, /interrupted/);
     await assertGone(pids);
     assert.deepEqual(
@@ -218,9 +216,9 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
     const file = directory.join("topology.mjs");
     await writeFile(file, "await new Promise(() => {});\nexport default () => ({});\n");
     await using run = startLocal([file]);
-    await run.line(/still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeoutMs);
+    await run.line(/still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeouts.command);
     run.signal("SIGINT");
-    await run.assertExit(130, timeoutMs);
+    await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");
   });
 });
@@ -239,10 +237,10 @@ describe("a run whose output goes into a pipe", () => {
           // `head` ends after the first line, so it may never be seen.
           return found.length >= (workers === "1" ? 1 : 3) ? found : undefined;
         },
-        timeoutMs,
+        timeouts.command,
         "the processes of the run",
       );
-      await shell.assertExit(0, timeoutMs);
+      await shell.assertExit(0, timeouts.command);
       assert.equal(shell.stderr, "");
       assert.equal(shell.stdout.trimEnd().split("\n").length, 1);
       await assertGone(pids);
@@ -253,7 +251,7 @@ describe("a run whose output goes into a pipe", () => {
     const command = '"$@" --output json | (sleep 1; tail -n 1 | wc -c)';
     const args = ["-c", command, "bash", ...stormLabWords(), "local", solution];
     await using shell = startProcess("bash", args, { env: plain });
-    await shell.assertExit(0, timeoutMs);
+    await shell.assertExit(0, timeouts.command);
     assert.ok(Number(shell.stdout) > 500_000, `${shell.stdout} bytes`);
   });
 });

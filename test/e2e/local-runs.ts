@@ -3,9 +3,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirectory } from "../kit/index.ts";
+import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
-export const timeoutMs = 120_000;
 /** No colours and no stacks, whatever the environment of the tests says. */
 export const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 export const solution = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
@@ -31,7 +30,7 @@ export async function localJson(
   readonly stderr: string;
 }> {
   await using run = startLocal([...args, "--output", "json"], env);
-  await run.assertExit(0, timeoutMs);
+  await run.assertExit(0, timeouts.command);
   const lines = run.stdout.trimEnd().split("\n");
   return { result: JSON.parse(lines.at(-1) ?? "") as JsonResult, stderr: run.stderr };
 }

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { repositoryRoot, startProcess, stormLabWords, temporaryDirectory } from "../kit/index.ts";
-import { plain, timeoutMs, topologyFile } from "./local-runs.ts";
+import { repositoryRoot, startProcess, stormLabWords, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { plain, topologyFile } from "./local-runs.ts";
 
 const [columns, rows] = [80, 24];
 const esc = "\u001b";
@@ -21,7 +21,7 @@ async function typescript(words: readonly string[]): Promise<string> {
     cwd: repositoryRoot,
     env: { ...plain, TERM: "xterm-256color", COLUMNS: undefined, LINES: undefined, CI: undefined },
   });
-  await shell.assertExit(0, timeoutMs);
+  await shell.assertExit(0, timeouts.command);
   return shell.stdout;
 }
 

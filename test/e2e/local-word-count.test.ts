@@ -5,7 +5,7 @@ import { createWriteStream } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot, temporaryDirectory } from "../kit/index.ts";
+import { eventually, repositoryRoot, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { bundledTextTotals, bundledTextUrl, countWords, countWordsOfFile, digestOf } from "../kit/word-count.ts";
 import {
   type JsonResult,
@@ -14,7 +14,6 @@ import {
   solution,
   starter,
   startLocal,
-  timeoutMs,
   topologyFile,
 } from "./local-runs.ts";
 
@@ -52,9 +51,9 @@ describe("the first program of the documents", () => {
         /```js\n(.*?)```/s.exec(await readFile(join(repositoryRoot, "docs", name), "utf8")) ?? [];
       await writeFile(directory.join("first.mjs"), program);
       await using run = startLocal([directory.join("first.mjs")]);
-      await run.line(/^.*(storm|spout|bolt) 2$/, timeoutMs);
+      await run.line(/^.*(storm|spout|bolt) 2$/, timeouts.command);
       run.signal("SIGINT");
-      await run.assertExit(interrupted, timeoutMs);
+      await run.assertExit(interrupted, timeouts.command);
       assert.doesNotMatch(run.stderr, /✗/);
     });
   }
@@ -105,8 +104,8 @@ describe("the repaired word count equals the independent count", () => {
       peakMib = Math.max(peakMib, now ?? 0);
       return now === undefined ? true : undefined;
     };
-    await eventually(measure, timeoutMs, "the end of the run");
-    await run.assertExit(0, timeoutMs);
+    await eventually(measure, timeouts.command, "the end of the run");
+    await run.assertExit(0, timeouts.command);
     // The line of 100 MB is in memory some three times: as bytes, as text, and in the last block that was read. The rest is the program's.
     assert.ok(peakMib > 200 && peakMib < 1000, `${peakMib} MiB`);
     const result = JSON.parse(run.stdout) as JsonResult;
@@ -146,7 +145,7 @@ describe("the tutorial's word count", () => {
   it("prints its whole map for each word, and by itself counts a text of a few lines", async () => {
     for (const workers of ["1", "2"]) {
       await using run = startLocal([starter, "--workers", workers]);
-      await run.assertExit(0, timeoutMs);
+      await run.assertExit(0, timeouts.command);
       const maps = run.stdout.match(/^\{\S+=\d+.*\}$/gm) ?? [];
       assert.equal(maps.length, 2 * 59);
       assert.match(run.stdout, /^counts: 118 in all, /m);
@@ -194,7 +193,7 @@ describe("the output of a run", () => {
       assert.deepEqual(counters, { seen: 5, "weight\u001b": 10 });
       assert.deepEqual(Object.values(gauges.index ?? {}), [0, 1]);
       await using run = startLocal([file, "--workers", workers]);
-      await run.assertExit(0, timeoutMs);
+      await run.assertExit(0, timeouts.command);
       assert.match(
         run.stdout,
         /^metrics:\n {2}b {2}seen {8}5\n {2}b {2}weight\\x1b {2}10\n {2}b {2}index {7}0 \(task \d\), 1 \(task \d\)$/m,
@@ -207,13 +206,13 @@ describe("the output of a run", () => {
     const path = directory.join("empty.txt");
     await writeFile(path, "");
     await using run = startLocal([solution, "--input", path]);
-    await run.assertExit(0, timeoutMs);
+    await run.assertExit(0, timeouts.command);
     assert.match(run.stdout, /^counts: 0 in all, 0 different$/m);
   });
 
   it("in text is plain lines when piped: components, totals, the next commands to try", async () => {
     await using run = startLocal([solution]);
-    await run.assertExit(0, timeoutMs);
+    await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout.includes("\u001b"), false);
     assert.match(run.stdout, /^word-count runs here/);
     assert.match(run.stdout, /\nspout +2 +95,319 +95,319 +0 /);

@@ -4,10 +4,9 @@ import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promise
 import { dirname } from "node:path";
 import { it } from "node:test";
 import { realRuntime } from "../../src/base/index.ts";
-import { eventually, freePort, startStormLab, temporaryDirectory } from "../kit/index.ts";
+import { eventually, freePort, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 
 const runtime = realRuntime({ name: "test", self: { command: [] } });
-const stepMs = 60_000;
 const megabyte = 1024 * 1024;
 
 it("the ui daemon cleans up the logs of dead workers and of those that have too much", async () => {
@@ -27,7 +26,7 @@ it("the ui daemon cleans up the logs of dead workers and of those that have too 
           () => undefined,
           () => true,
         ),
-      stepMs,
+      timeouts.command,
       `the end of ${path}`,
     );
   const artifacts = "logs/workers-artifacts";

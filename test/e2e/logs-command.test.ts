@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { eventually } from "../kit/index.ts";
-import { clusterHome, upMs } from "./cluster-processes.ts";
+import { eventually, timeouts } from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 
 const printer = `
 import { BaseRichBolt, BaseRichSpout, Config, TopologyBuilder } from "storm-lab";
@@ -32,7 +32,7 @@ describe("storm-lab logs", () => {
     await lab.run(["submit", "printer.mjs"]);
     const seen = async () =>
       (await lab.run(["logs", "printer", "--grep", "tick 3"])).includes("tick 3") ? true : undefined;
-    await eventually(seen, upMs, "what the bolt prints");
+    await eventually(seen, timeouts.cluster, "what the bolt prints");
     const lines = (await lab.run(["logs", "printer", "-n", "2", "--grep", "tick"])).trim().split("\n");
     assert.equal(lines.length, 2);
     assert.match(lines[0] ?? "", /^\d{4}-\d\d-\d\d .* STDIO print-executor\[\d+, \d+\] \[INFO\] tick \d+$/);
@@ -45,12 +45,12 @@ describe("storm-lab logs", () => {
     assert.match(await lab.run(["logs", "--grep", "["], 2), /SL-COMMAND-VALUE/);
 
     await using following = lab.start(["logs", "-f", "printer", "-n", "0"]);
-    await following.line(/tick \d+/m, upMs);
+    await following.line(/tick \d+/m, timeouts.cluster);
     await lab.run(["fault", "kill", "worker"]);
-    await following.line(/has finished loading/m, upMs);
-    await following.line(/ tick 0$/m, upMs);
+    await following.line(/has finished loading/m, timeouts.cluster);
+    await following.line(/ tick 0$/m, timeouts.cluster);
     following.signal("SIGINT");
-    await following.assertExit(130, upMs);
+    await following.assertExit(130, timeouts.cluster);
     assert.equal(following.stderr, "");
 
     // A name means the topology that was submitted last, once it has a log. An earlier one needs its id.
@@ -58,8 +58,8 @@ describe("storm-lab logs", () => {
     await lab.run(["submit", "printer.mjs"]);
     const isNew = async () =>
       /for printer-2-/.test(await lab.run(["logs", "printer", "--grep", "Launching"])) || undefined;
-    await eventually(isNew, upMs, "the second one's worker");
-    await eventually(seen, upMs, "what the second one's bolt prints");
+    await eventually(isNew, timeouts.cluster, "the second one's worker");
+    await eventually(seen, timeouts.cluster, "what the second one's bolt prints");
     assert.equal((await lab.run(["logs", "printer", "--grep", "tick 3$"])).trim().split("\n").length, 1);
     assert.match(await lab.run(["logs", "worker", "-n", "5000"]), /printer-1-\d+ \| .* tick 3$/m);
   });

@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
-import { eventually, repositoryRoot } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { parsePrometheus, type ScrapedFamily, sumOf } from "../kit/prometheus.ts";
 import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
 import { assertRefusesOtherPages } from "./strange-requests.ts";
 
 const wordCount = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
-const stepMs = 120_000;
+const steadyWordCount = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const wordsOfAll = 1_131_840;
 
 type Scraped = ReadonlyMap<string, ScrapedFamily>;
@@ -26,6 +26,23 @@ async function placeOf(lab: ClusterHome, node: string, portKey: string): Promise
   const text = await readFile(join(lab.folder(), node, "conf", "storm.yaml"), "utf8");
   const value = (key: string) => new RegExp(`^${key.replaceAll(".", "\\.")}: "?([^"\n]+)"?$`, "m").exec(text)?.[1];
   return `${value("storm.local.hostname")}:${value(portKey)}`;
+}
+
+/** This word count does not end within the test, so its counter must grow while it runs. */
+async function assertCountsWhileRunning(lab: ClusterHome, nimbus: string): Promise<void> {
+  const folder = lab.directory.join("records");
+  await lab.run(["submit", steadyWordCount, "--folder", folder, "--sentences", "1000000", "--rate", "50"]);
+  const labels = { topology: "recorded-word-count", component: "count" };
+  const waitForMore = (than: number) =>
+    eventually(
+      async () => {
+        const words = sumOf(await scrape(nimbus), "storm_topology_executed_total", labels);
+        return words > than ? words : undefined;
+      },
+      timeouts.cluster,
+      `more than ${than} words`,
+    );
+  await waitForMore(await waitForMore(0));
 }
 
 it("every daemon tells Prometheus what it does, and counts on while words are counted", async () => {
@@ -61,20 +78,20 @@ it("every daemon tells Prometheus what it does, and counts on while words are co
   await lab.run(["submit", wordCount]);
   const words = (told: Scraped) =>
     sumOf(told, "storm_topology_executed_total", { topology: "word-count", component: "count" });
-  const growing = new Set([words(before)]);
+  const samples = [words(before)];
   const after = await eventually(
     async () => {
       const told = await scrape(nimbus);
-      growing.add(words(told));
+      samples.push(words(told));
       return words(told) === wordsOfAll ? told : undefined;
     },
-    stepMs,
+    timeouts.cluster,
     "all words to be counted",
   );
-  assert.ok(growing.size > 1, `counts seen: ${[...growing].join(", ")}`);
   assert.deepEqual(
-    [...growing],
-    [...growing].sort((a, b) => a - b),
+    samples,
+    samples.toSorted((a, b) => a - b),
+    "the counter never goes back",
   );
   assert.equal(sumOf(after, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
   assert.equal(sumOf(after, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 1);
@@ -85,13 +102,15 @@ it("every daemon tells Prometheus what it does, and counts on while words are co
   assert.equal(sum("storm_supervisor_slots", { state: "RUNNING" }), used);
   assert.ok(sum("storm_supervisor_workers_launched_total") >= used);
 
+  await assertCountsWhileRunning(lab, nimbus);
+
   const [host = "", port = ""] = drpc.split(":");
-  const refused = fetch(`http://${host}:${port}/drpc/nobody/x`, { signal: AbortSignal.timeout(stepMs) });
+  const refused = fetch(`http://${host}:${port}/drpc/nobody/x`, { signal: AbortSignal.timeout(timeouts.cluster) });
   refused.catch(() => {});
   await eventually(
     async () =>
       sumOf(await scrape(drpc), "storm_drpc_waiting_calls", { function: "nobody" }) === 1 ? true : undefined,
-    stepMs,
+    timeouts.cluster,
     "the call to wait",
   );
 });

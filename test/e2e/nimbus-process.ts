@@ -2,13 +2,19 @@
 import { writeFile } from "node:fs/promises";
 import { connectThrift, type ThriftClient } from "../../src/rpc/index.ts";
 import { Nimbus, type StormTopology } from "../../src/wire/thrift/index.ts";
-import { eventually, freePort, type RunningProcess, startStormLab, type TemporaryDirectory } from "../kit/index.ts";
+import {
+  eventually,
+  freePort,
+  type RunningProcess,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 type NimbusCalls = ThriftClient<typeof Nimbus.methods>["calls"];
 
 const host = "127.0.0.1";
-const stepMs = 30_000;
 
 export class NimbusProcess {
   readonly folder: TemporaryDirectory;
@@ -61,15 +67,15 @@ export class NimbusProcess {
   /** Starts it, and waits until it leads. */
   async leading(): Promise<RunningProcess> {
     const child = this.start();
-    await child.line(/Accepting leadership/, stepMs);
+    await child.line(/Accepting leadership/, timeouts.process);
     return child;
   }
 
   async call<T>(use: (calls: NimbusCalls) => Promise<T>): Promise<T> {
     const { port } = this;
     const client = await eventually(
-      () => connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: stepMs }).catch(() => undefined),
-      stepMs,
+      () => connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: timeouts.process }).catch(() => undefined),
+      timeouts.process,
       "nimbus' Thrift port",
     );
     try {

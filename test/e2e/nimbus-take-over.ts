@@ -1,18 +1,15 @@
 /** Kills the leading nimbus, and checks that every client finds the next leader. */
 import assert from "node:assert/strict";
-import { eventually } from "../kit/index.ts";
-import { type ClusterHome, commandMs } from "./cluster-processes.ts";
-
-/** The maximum time from `kill -9` of the leader until every client finds the other nimbus. */
-const takeOverMs = 10_000;
+import { eventually, timeouts } from "../kit/index.ts";
+import type { ClusterHome } from "./cluster-processes.ts";
 
 export async function takesOver(lab: ClusterHome): Promise<void> {
   const led = async () => /nimbus: (\S+) leads/.exec(await lab.run(["status"]))?.[1];
-  const first = await eventually(led, commandMs, "a nimbus that leads");
+  const first = await eventually(led, timeouts.command, "a nimbus that leads");
   process.kill(await lab.pidOf(first.startsWith("127.0.0.1:") ? "nimbus1" : "nimbus2"), "SIGKILL");
   await eventually(
     async () => ![undefined, first].includes(await led()) || undefined,
-    takeOverMs,
+    timeouts.reaction,
     "the other nimbus to lead, and status to tell it",
   );
   assert.match(await lab.run(["status"]), /supervisors: 1 of 1/);

@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { createConnection } from "node:net";
 import { test } from "node:test";
-import { eventually, type RunningProcess, startStormLab, temporaryDirectory, wordCountThrift } from "../kit/index.ts";
+import { eventually, type RunningProcess, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { wordCountThrift } from "../kit/word-count-thrift.ts";
 import { NimbusProcess } from "./nimbus-process.ts";
-import { stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 const lines = ["clientPortAddress=127.0.0.1", "admin.enableServer=false"];
 
@@ -20,14 +21,14 @@ test("a nimbus that is killed with kill -9 goes on when it is started again", as
   await nimbus.call((calls) => calls.killTopologyWithOpts({ name: "dying", options: { wait_secs: 5 } }));
   await first.kill();
   await using second = await nimbus.leading();
-  await second.line(/Topology wc-1-\d+: /, stepMs);
+  await second.line(/Topology wc-1-\d+: /, timeouts.process);
   const summaries = await nimbus.call((calls) => calls.getTopologySummaries());
   const [wc, dying] = [...summaries].sort((a, b) => (a.name < b.name ? 1 : -1));
   assert.deepEqual([wc?.name, wc?.status, dying?.name, dying?.status], ["wc", "ACTIVE", "dying", "KILLED"]);
   assert.match(wc?.sched_status ?? "", /no supervisor|slot/i);
-  await second.line(/Killing topology: dying-/, stepMs);
+  await second.line(/Killing topology: dying-/, timeouts.process);
   second.signal("SIGTERM");
-  assert.notEqual((await second.exit(stepMs)).code, 0, "it says that it was interrupted");
+  assert.notEqual((await second.exit(timeouts.process)).code, 0, "it says that it was interrupted");
   assert.match(second.stderr, /Shut down master/);
 });
 
@@ -56,9 +57,9 @@ test("a scheduler in a file cannot end nimbus, is told with its line, and is nev
   ] as const) {
     await write(body);
     const status = async () => (await nimbus.call((calls) => calls.getTopologySummaries()))[0]?.sched_status ?? "";
-    await eventually(async () => says.test(await status()) || undefined, 4 * stepMs, `the status ${says}`);
+    await eventually(async () => says.test(await status()) || undefined, timeouts.cluster, `the status ${says}`);
   }
-  await running.line(/mine\.ts: it is me/, stepMs);
+  await running.line(/mine\.ts: it is me/, timeouts.process);
   assert.doesNotMatch(running.stderr, /the code of a client/);
 });
 
@@ -70,9 +71,9 @@ test("a second nimbus copies the code, and leads when the first one dies", async
   const second = await NimbusProcess.prepare(folder, zookeeper.clientPort, "second");
   await using one = await first.leading();
   await using two = second.start();
-  await two.line(/Queued up for leader lock/, stepMs);
+  await two.line(/Queued up for leader lock/, timeouts.process);
   await first.submit("wc", wordCountThrift(), { "topology.min.replication.count": 2 });
-  await two.line(/Copied blob wc-1-\d+-stormcode\.ser/, stepMs);
+  await two.line(/Copied blob wc-1-\d+-stormcode\.ser/, timeouts.process);
   await assert.rejects(second.submit("other", wordCountThrift()), (error: Error) => {
     assert.match(
       error.message,
@@ -82,7 +83,7 @@ test("a second nimbus copies the code, and leads when the first one dies", async
   });
   assert.equal((await second.call((calls) => calls.getLeader())).port, first.port);
   await one.kill();
-  await two.line(/Accepting leadership/, stepMs);
+  await two.line(/Accepting leadership/, timeouts.process);
   await second.call((calls) => calls.deactivate({ name: "wc" }));
   const cluster = await second.call((calls) => calls.getClusterInfo());
   assert.deepEqual(
@@ -100,12 +101,12 @@ test("it says in words what keeps it from working", async () => {
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
   const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort);
   await using waiting = nimbus.start();
-  await waiting.line(/Waiting for ZooKeeper at 127\.0\.0\.1:\d+ \(try 1\)/, stepMs);
+  await waiting.line(/Waiting for ZooKeeper at 127\.0\.0\.1:\d+ \(try 1\)/, timeouts.process);
   await using twin = startStormLab(["nimbus", "--config", nimbus.config], { cwd: folder.path });
-  assert.notEqual((await twin.exit(stepMs)).code, 0);
+  assert.notEqual((await twin.exit(timeouts.process)).code, 0);
   assert.match(twin.stderr, /SL-RPC-LISTEN/);
   await using _zk = await zookeeper.serving();
-  await waiting.line(/Accepting leadership/, stepMs);
+  await waiting.line(/Accepting leadership/, timeouts.process);
   await hostile(nimbus, waiting);
 });
 

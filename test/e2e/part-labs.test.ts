@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { repositoryRoot } from "../kit/index.ts";
-import { clusterHome, upMs } from "./cluster-processes.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 
 describe("a lab in which the student writes a part", () => {
   it("draws the shortest failing run, and tells the student's faults with their lines", async () => {
@@ -13,7 +13,7 @@ describe("a lab in which the student writes a part", () => {
     await lab.run(["lab", "next"]);
     const check = async () => {
       await using run = lab.start(["lab", "check"]);
-      await run.assertExit(8, upMs);
+      await run.assertExit(8, timeouts.cluster);
       return run.stdout;
     };
     const wrong = await check();

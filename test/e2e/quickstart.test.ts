@@ -4,19 +4,18 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot } from "../kit/index.ts";
-import { clusterHome, upMs } from "./cluster-processes.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import { clusterHome } from "./cluster-processes.ts";
 
-const twoMinutesMs = 120_000;
 const solution = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 
 describe("storm-lab quickstart", () => {
   it("counts the bundled text on a cluster of its own, prints the totals, and leaves nothing", async () => {
     await using lab = await clusterHome();
     await using run = lab.start(["quickstart"]);
-    await run.line(/^submitted word-count /m, twoMinutesMs);
+    await run.line(/^submitted word-count /m, timeouts.cluster);
     await lab.processes();
-    await run.assertExit(0, twoMinutesMs);
+    await run.assertExit(0, timeouts.cluster);
     assert.match(run.stdout, /^counts: 1,131,840 in all, 57,406 different\n {2}the +96,301\n/m);
     assert.match(run.stdout, /The cluster quickstart is gone\.\n$/);
     assert.equal(existsSync(lab.folder("quickstart")), false);
@@ -30,7 +29,7 @@ describe("storm-lab quickstart", () => {
     await untilWorkers(lab, 2);
     const before = await lab.processes();
     await using run = lab.start(["quickstart"]);
-    await run.assertExit(0, twoMinutesMs);
+    await run.assertExit(0, timeouts.cluster);
     assert.match(run.stdout, /^submitted word-count-2 [\s\S]*^counts: 1,131,840 in all/m);
     assert.doesNotMatch(run.stdout, /is gone|removed|stop /);
     assert.match(await lab.run(["status"]), /word-count +INACTIVE/);
@@ -50,7 +49,7 @@ describe("storm-lab quickstart", () => {
       "--output",
       "json",
     ]);
-    await run.assertExit(0, twoMinutesMs);
+    await run.assertExit(0, timeouts.cluster);
     const result = run.stdout
       .split("\n")
       .filter((line) => line.startsWith("{"))
@@ -138,7 +137,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
     await writeFile(lab.directory.join("busy.mjs"), busyTopology(done));
     await lab.run(["submit", "busy.mjs"]);
     const [worker] = await untilWorkers(lab, 1);
-    await eventually(() => existsSync(done) || undefined, upMs, "the computation to end");
+    await eventually(() => existsSync(done) || undefined, timeouts.cluster, "the computation to end");
     const [same] = await untilWorkers(lab, 1);
     assert.equal(same, worker);
     assert.doesNotMatch(await lab.log("node2/logs/supervisor.log"), /ending worker|exited with/);
@@ -171,7 +170,11 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
     const [victim] = before;
     if (victim === undefined) assert.fail("no worker");
     process.kill(victim, "SIGKILL");
-    await eventually(async () => !(await untilWorkers(lab, 2)).includes(victim) || undefined, upMs, "another worker");
+    await eventually(
+      async () => !(await untilWorkers(lab, 2)).includes(victim) || undefined,
+      timeouts.cluster,
+      "another worker",
+    );
   });
 
   it("tells what is in its way", async () => {
@@ -188,7 +191,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
       "--conf",
       "nimbus.thrift.port=1",
     ]);
-    await away.assertExit(4, upMs);
+    await away.assertExit(4, timeouts.cluster);
     assert.match(away.stderr, /SL-NIMBUS-LEADER-NOT-FOUND Could not find leader nimbus from seed hosts/);
   });
 });
@@ -199,7 +202,7 @@ async function untilWorkers(lab: Awaited<ReturnType<typeof clusterHome>>, count:
     const pids = await workersOf(lab);
     return pids.length === count ? pids : undefined;
   };
-  return eventually(all, upMs, `${count} workers`);
+  return eventually(all, timeouts.cluster, `${count} workers`);
 }
 
 async function workersOf(lab: Awaited<ReturnType<typeof clusterHome>>): Promise<number[]> {

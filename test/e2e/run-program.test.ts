@@ -2,9 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { outputOf, startStormLab, temporaryDirectory } from "../kit/index.ts";
-
-const endMs = 30_000;
+import { outputOf, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 
 const program = `
 import { TopologyBuilder } from "storm-lab";
@@ -27,25 +25,25 @@ describe("storm-lab run", () => {
     await using folder = await temporaryDirectory();
     await writeFile(folder.join("program.ts"), program);
     await using run = startStormLab(["run", "program.ts", "one", "-two", "--help"], { cwd: folder.path });
-    await run.assertExit(3, endMs);
+    await run.assertExit(3, timeouts.process);
     assert.equal(run.stdout, "TopologyBuilder function one -two --help\n");
     assert.equal(run.stderr, "");
   });
 
   it("runs the test of a new project, whose topology runs, too", async () => {
     await using folder = await temporaryDirectory();
-    await outputOf(startStormLab(["new", "typescript", "counting"], { cwd: folder.path }), endMs);
+    await outputOf(startStormLab(["new", "typescript", "counting"], { cwd: folder.path }), timeouts.process);
     const cwd = folder.join("counting");
-    assert.match(await outputOf(startStormLab(["run", "topology.test.ts"], { cwd }), endMs), /^. pass 1$/m);
-    assert.match(await outputOf(startStormLab(["local", "topology.ts"], { cwd }), endMs), /^the 4$/m);
+    assert.match(await outputOf(startStormLab(["run", "topology.test.ts"], { cwd }), timeouts.process), /^. pass 1$/m);
+    assert.match(await outputOf(startStormLab(["local", "topology.ts"], { cwd }), timeouts.process), /^the 4$/m);
     await using again = startStormLab(["new", "typescript", "counting"], { cwd: folder.path });
-    await again.exit(endMs);
+    await again.exit(timeouts.process);
     assert.match(again.stderr, /SL-FILE-EXISTS/);
   });
 
   it("says in its own words that there is no such file", async () => {
     await using run = startStormLab(["run", "/no/such/program.ts"]);
-    await run.assertExit(2, endMs);
+    await run.assertExit(2, timeouts.process);
     assert.match(run.stderr, /SL-FILE-MISSING/);
   });
 });

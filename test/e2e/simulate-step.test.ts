@@ -2,14 +2,12 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startStormLab, temporaryDirectory } from "../kit/index.ts";
+import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
-
-const timeoutMs = 60_000;
 
 async function stepped(args: readonly string[], input: string, cwd: string): Promise<string> {
   await using child = startStormLab(["simulate", "--step", ...args], { input, cwd });
-  await child.assertExit(0, timeoutMs);
+  await child.assertExit(0, timeouts.command);
   assert.equal(child.stderr, "");
   return child.stdout;
 }
@@ -69,7 +67,7 @@ describe("storm-lab simulate --step", () => {
       [["election", "--steps", "a.steps"], "", "SL-STEP-RECORD", "ack"],
     ] as const) {
       await using child = startStormLab(["simulate", "--step", ...args], { input, cwd: directory.path });
-      await child.assertExit(2, timeoutMs);
+      await child.assertExit(2, timeouts.command);
       assertThreeLines(child.stderr, code);
       assert.ok(child.stderr.includes(words), child.stderr);
     }

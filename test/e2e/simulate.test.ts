@@ -3,14 +3,12 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { repeat } from "../../src/simulate/index.ts";
-import { startStormLab, temporaryDirectory } from "../kit/index.ts";
+import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
-
-const timeoutMs = 120_000;
 
 async function printed(args: readonly string[], exitCode = 0): Promise<string> {
   await using child = startStormLab(["simulate", ...args]);
-  await child.assertExit(exitCode, timeoutMs);
+  await child.assertExit(exitCode, timeouts.cluster);
   assert.equal(child.stderr, "");
   return child.stdout;
 }
@@ -71,7 +69,7 @@ describe("storm-lab simulate", () => {
     const saved = await readFile(file, "utf8");
     await writeFile(directory.join("notes.txt"), "mine\n");
     await using refused = startStormLab(["simulate", "--duration", "1", "--save", directory.join("notes.txt")]);
-    await refused.assertExit(5, timeoutMs);
+    await refused.assertExit(5, timeouts.cluster);
     assert.match(refused.stderr, /SL-FILE-EXISTS/);
     const [command = "", ...lines] = saved.split("\n");
     assert.equal(command, "storm-lab simulate --seed 6 --duration 3 --nodes 3 --topologies 1 --faults crash,pause");
@@ -91,7 +89,7 @@ describe("storm-lab simulate", () => {
       [["--duration", "0"], "--duration must be a whole number, 1 to 3600"],
     ] as const) {
       await using child = startStormLab(["simulate", ...args]);
-      await child.assertExit(2, timeoutMs);
+      await child.assertExit(2, timeouts.cluster);
       assertThreeLines(child.stderr, "SL-COMMAND-VALUE");
       assert.ok(child.stderr.includes(words), child.stderr);
       assert.equal(child.stdout, "");

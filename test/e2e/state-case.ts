@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Engine, killHard, stepMs } from "../interop/engines/engine.ts";
-import { eventually, repositoryRoot } from "../kit/index.ts";
+import { type Engine, killHard } from "../interop/engines/engine.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { runtime } from "./zookeeper-process.ts";
 
@@ -22,7 +22,9 @@ export async function keepsStates(engine: Engine): Promise<void> {
   await acked.reach(1, "a first sentence to be acked");
   for (const worker of [0, 1]) {
     // The previous worker may still be restarting.
-    killHard(await eventually(async () => (await engine.workerPids())[worker], stepMs, `worker ${worker}`));
+    killHard(
+      await eventually(async () => (await engine.workerPids())[worker], timeouts.largeCluster, `worker ${worker}`),
+    );
     await acked.look();
     await acked.reach(
       Math.min(sentences, acked.sentences.size + 500),

@@ -1,9 +1,7 @@
 /** Sends requests as a browser does for a foreign page. No HTTP port of storm-lab may answer them. */
 import assert from "node:assert/strict";
 import { get } from "node:http";
-import { deadline } from "../kit/index.ts";
-
-const stepMs = 30_000;
+import { deadline, timeouts } from "../kit/index.ts";
 
 /** `place` is an address with a port. */
 export async function assertRefusesOtherPages(place: string, path: string): Promise<void> {
@@ -19,5 +17,5 @@ function statusOf(place: string, path: string, headers: Readonly<Record<string, 
       resolve(response.statusCode);
     }).on("error", reject);
   });
-  return deadline(status, stepMs, `an answer of ${place}`);
+  return deadline(status, timeouts.process, `an answer of ${place}`);
 }

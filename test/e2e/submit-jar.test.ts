@@ -5,10 +5,9 @@ import { after, before, describe, it } from "node:test";
 import { zipFiles } from "../../src/code/index.ts";
 import { oldestJavaKey, ownNimbusKey, serveThrift, type ThriftServer, whyNoJavaKey } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { freePort, startStormLab, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { freePort, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
-const stepMs = 30_000;
 const host = "127.0.0.1";
 
 describe("a jar at the submit", () => {
@@ -40,7 +39,7 @@ describe("a jar at the submit", () => {
       cwd: directory.path,
       env: { NO_COLOR: "1", JAVA_HOME: "", STORM_HOME: "", ...env },
     });
-    await child.assertExit(exitCode, stepMs);
+    await child.assertExit(exitCode, timeouts.process);
     return child.stderr;
   }
 

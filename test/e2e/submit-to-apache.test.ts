@@ -12,10 +12,10 @@ import {
   startStormLab,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
-const stepMs = 30_000;
 const host = "127.0.0.1";
 
 const source = `
@@ -95,7 +95,7 @@ describe("a submit to Apache Storm", () => {
       cwd: directory.path,
       env: { STORM_LAB_EXECUTABLE: executable, NO_COLOR: "1" },
     });
-    await child.assertExit(exitCode, stepMs);
+    await child.assertExit(exitCode, timeouts.process);
     return child;
   }
 
@@ -112,7 +112,7 @@ describe("a submit to Apache Storm", () => {
     for (const folder of ["resources", "storm-lab"]) await mkdir(directory.join(folder), { recursive: true });
     await writeFile(directory.join(key), blobs.contents.get(key) ?? "");
     await using tar = startProcess("tar", ["-xzf", key, "-C", "storm-lab"], { cwd: directory.path });
-    await tar.assertExit(0, stepMs);
+    await tar.assertExit(0, timeouts.process);
     const { execution_command = "", script = "" } = shellOf("numbers");
     return startProcess(execution_command, [script], { cwd: directory.join("resources"), env });
   }
@@ -125,7 +125,7 @@ describe("a submit to Apache Storm", () => {
       /^warning on Apache Storm, counters and gauges: they go to the worker's log, each minute\n$/,
     );
     await using spout = await startSpout();
-    await spout.assertExit(0, stepMs);
+    await spout.assertExit(0, timeouts.process);
     assert.equal(spout.stdout, "component storm-lab/topology.ts#numbers\n");
     const second = await submit("/bin/echo");
     assert.doesNotMatch(second.stdout, /blob store/);
@@ -142,7 +142,7 @@ describe("a submit to Apache Storm", () => {
     await writeFile(directory.join("foreign"), program);
     await submit(directory.join("foreign"));
     await using without = await startSpout({ PATH: "/usr/bin:/bin" });
-    await without.assertExit(127, stepMs);
+    await without.assertExit(127, timeouts.process);
     assert.match(
       without.stderr,
       /^the storm-lab that came with this topology is for Linux \w+; this node is Linux \w+, and has none on its PATH\n$/,
@@ -150,7 +150,7 @@ describe("a submit to Apache Storm", () => {
     await mkdir(directory.join("bin"));
     await writeFile(directory.join("bin/storm-lab"), '#!/bin/sh\necho "own $1"\n', { mode: 0o755 });
     await using own = await startSpout({ PATH: `${directory.join("bin")}:/usr/bin:/bin` });
-    await own.assertExit(0, stepMs);
+    await own.assertExit(0, timeouts.process);
     assert.equal(own.stdout, "own component storm-lab/topology.ts#numbers\n");
   });
 

@@ -6,11 +6,9 @@ import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { repositoryRoot, startStormLab, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { repositoryRoot, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { clusterHome } from "./cluster-processes.ts";
 import { assertThreeLines } from "./local-runs.ts";
-
-const stepMs = 60_000;
 
 const driver = `
 import { BaseRichSpout, BaseBasicBolt, Config, StormSubmitter, TopologyBuilder } from "storm-lab";
@@ -63,7 +61,7 @@ describe("a program that calls StormSubmitter", () => {
         "--output",
         "json",
       ]);
-      await run.assertExit(0, stepMs);
+      await run.assertExit(0, timeouts.command);
       const lines = run.stdout.trim().split("\n");
       assert.equal((JSON.parse(lines.at(-1) ?? "") as { sum: number }).sum, 20);
       assert.ok(!run.stdout.includes("after the submit"), "the program stands still at its submit");
@@ -75,13 +73,13 @@ describe("a program that calls StormSubmitter", () => {
     await lab.up();
     const file = await inFolder(lab.directory, `${driver}${second}`);
     await using run = lab.startNode([file, "named"]);
-    await run.assertExit(0, stepMs);
+    await run.assertExit(0, timeouts.command);
     assert.match(run.stdout, /submitted named .*\n[\s\S]*submitted second .*\n[\s\S]*after both\n$/);
     assert.equal(run.stdout.split("after both").length, 2, run.stdout);
     const listed = JSON.parse(await lab.run(["list", "-o", "json"])) as { readonly name: string }[];
     assert.deepEqual(listed.map(({ name }) => name).sort(), ["named", "second"]);
     await using again = lab.startNode([file, "named"]);
-    assert.notEqual((await again.exit(stepMs)).code, 0);
+    assert.notEqual((await again.exit(timeouts.command)).code, 0);
     assert.match(again.stderr, /SL-PROGRAM-SUBMIT/);
   });
 
@@ -98,10 +96,10 @@ describe("a program that calls StormSubmitter", () => {
     await using lab = await clusterHome();
     const file = await inFolder(lab.directory, driver);
     await using run = lab.startNode(["--input-type=module", "-e", `await import(${JSON.stringify(file)});`]);
-    assert.notEqual((await run.exit(stepMs)).code, 0);
+    assert.notEqual((await run.exit(timeouts.command)).code, 0);
     assert.match(run.stderr, /SL-PROGRAM-ALONE/);
     await using none = lab.startNode([file]);
-    assert.notEqual((await none.exit(stepMs)).code, 0);
+    assert.notEqual((await none.exit(timeouts.command)).code, 0);
     assert.match(none.stderr, /SL-NIMBUS-LEADER-NOT-FOUND[\s\S]*SL-PROGRAM-SUBMIT/);
     assert.match(
       none.stderr,
@@ -118,7 +116,7 @@ describe("a program that calls StormSubmitter", () => {
       'import { StormSubmitter } from "storm-lab";\nawait StormSubmitter.submitTopology("a/b", null, {});',
     );
     await using run = startStormLab(["local", folder.join("driver.mjs")]);
-    await run.assertExit(2, stepMs);
+    await run.assertExit(2, timeouts.command);
     assertThreeLines(run.stderr, "SL-TOPOLOGY-NAME");
   });
 });

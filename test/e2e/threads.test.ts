@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { describe, it } from "node:test";
-import { temporaryDirectory } from "../kit/index.ts";
-import { assertThreeLines, localJson, startLocal, timeoutMs, topologyFile } from "./local-runs.ts";
+import { temporaryDirectory, timeouts } from "../kit/index.ts";
+import { assertThreeLines, localJson, startLocal, topologyFile } from "./local-runs.ts";
 
 /** Publishes the tuples of each thread. */
 const counting = (workMs: number) => `
@@ -73,7 +73,7 @@ describe("threads of a local run", () => {
       await using directory = await temporaryDirectory();
       const conf = `{ ${byHand}, "storm-lab.worker.thread.memory.max.mb": 32 }`;
       await using run = startLocal([await topologyFile(directory, { bolt: `execute() { ${body} }`, conf })]);
-      await run.assertExit(11, timeoutMs);
+      await run.assertExit(11, timeouts.command);
       assertThreeLines(run.stderr, code);
       assert.match(run.stderr, words);
     });

@@ -5,16 +5,15 @@ import { type AddressInfo, createServer } from "node:net";
 import { describe, it } from "node:test";
 import { serveThrift } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { freePort, startStormLab, temporaryDirectory, wordCountThrift } from "../kit/index.ts";
+import { freePort, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { wordCountThrift } from "../kit/word-count-thrift.ts";
 import { assertThreeLines } from "./local-runs.ts";
 import { NimbusProcess } from "./nimbus-process.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
-const stepMs = 60_000;
-
 async function run(args: readonly string[], exitCode = 0): Promise<string> {
   await using child = startStormLab(args, { env: { NO_COLOR: "1" } });
-  await child.assertExit(exitCode, stepMs);
+  await child.assertExit(exitCode, timeouts.command);
   return exitCode === 0 ? child.stdout : child.stderr;
 }
 
@@ -119,9 +118,9 @@ describe("the commands of a topology's life", () => {
     await using child = startStormLab(["monitor", "wc", ...there, "-m", "lines", "-i", "1"], {
       env: { NO_COLOR: "1" },
     });
-    await child.line(/^wc\tlines\t2\tdefault\t[1-9]\d*\t200\t0\.\d+$/, stepMs);
+    await child.line(/^wc\tlines\t2\tdefault\t[1-9]\d*\t200\t0\.\d+$/, timeouts.command);
     child.signal("SIGINT");
-    await child.assertExit(130, stepMs);
+    await child.assertExit(130, timeouts.command);
     const [head, first] = child.stdout.split("\n");
     assert.equal(head, "topology\tcomponent\tparallelism\tstream\ttime-diff ms\temitted\tthroughput (Kt/s)");
     assert.equal(first, "wc\tlines\t2\tdefault\t0\t200\t0");

@@ -2,11 +2,13 @@
  * Checks that words are counted exactly once, while workers, supervisors, nimbuses and ZooKeeper servers are killed with kill -9. The
  * counts are in SQLite. STORM_LAB_TRIDENT_KILL_SECONDS sets the length.
  */
+
 import { test } from "node:test";
+import { timeouts } from "../kit/index.ts";
 import { countUnderKills } from "./trident-kills.ts";
 
 const seconds = Number(process.env.STORM_LAB_TRIDENT_KILL_SECONDS ?? 15);
 
-test("every word counts once, whatever is killed", { timeout: seconds * 2000 + 300_000 }, (context) =>
+test("every word counts once, whatever is killed", { timeout: seconds * 2000 + timeouts.job }, (context) =>
   countUnderKills(context, { seconds, database: (folder) => `sqlite:${folder}/counts.db` }),
 );

@@ -4,7 +4,7 @@ import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { type Random, SeededRandom } from "../../src/base/index.ts";
-import { eventually, repositoryRoot, seeds } from "../kit/index.ts";
+import { eventually, repositoryRoot, seeds, timeouts } from "../kit/index.ts";
 import { type ClusterHome, clusterHome, type ListedProcess } from "./cluster-processes.ts";
 import { type Kind, killed, kinds, shuffled, victims } from "./strikes.ts";
 import { runtime } from "./zookeeper-process.ts";
@@ -22,7 +22,6 @@ const files = ["replayed", "other"] as const;
 const words = ["storm", "nimbus", "bolt", "spout", "zookeeper", "tuple", "stream", "worker", "topology", "acker"];
 const writeMs = 50;
 const linesAtOnce = 20;
-const recoveryMs = 120_000;
 /** A double count shows within this time. */
 const settleMs = 5000;
 
@@ -72,7 +71,11 @@ export async function countUnderKills(context: TestContext, options: KillsOption
   const text = new GrowingText(folder, random);
   await lab.run(["submit", topology, folder, address]);
   const reach = (total: number, what: string) =>
-    eventually(async () => (await lowestCount(address)) >= total || undefined, recoveryMs, `${what} (seed ${seed})`);
+    eventually(
+      async () => (await lowestCount(address)) >= total || undefined,
+      timeouts.cluster,
+      `${what} (seed ${seed})`,
+    );
   await reach(1, "first words to be counted");
   const struck: string[] = [];
   const endMs = runtime.clock.monotonicMs() + options.seconds * 1000;

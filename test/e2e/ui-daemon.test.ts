@@ -7,7 +7,7 @@ import { describe, it } from "node:test";
 import { realRuntime } from "../../src/base/index.ts";
 import { UiClient, type UiHappening } from "../../src/client/index.ts";
 import { apiRoot, routeFor, routes } from "../../src/ui/index.ts";
-import { deadline, eventually, repositoryRoot } from "../kit/index.ts";
+import { assertEvery, deadline, eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
 import { EventReader } from "./event-reader.ts";
 import { assertNotTold, withSecret } from "./no-secret.ts";
@@ -15,7 +15,6 @@ import { assertLikeStormUi, missingFields, stormUiFields } from "./ui-fields.ts"
 
 const wordCount = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
-const stepMs = 120_000;
 
 interface Ui {
   readonly lab: ClusterHome;
@@ -53,7 +52,7 @@ async function counted({ get }: Ui): Promise<string> {
       const { bolts = [] } = (await get(`topology/${id}`)) as { bolts?: { boltId: string; executed: number }[] };
       return bolts.find(({ boltId }) => boltId === "count")?.executed === 1_131_840 ? id : undefined;
     },
-    stepMs,
+    timeouts.command,
     "the count of all words",
   );
 }
@@ -135,21 +134,18 @@ describe("the ui daemon", () => {
         const { workers } = (await get(`topology/${String(data.id)}`)) as { workers: { uptimeSeconds: number }[] };
         return workers.every(({ uptimeSeconds }) => uptimeSeconds >= 2) ? true : undefined;
       },
-      stepMs,
+      timeouts.command,
       "workers that are two seconds old",
     );
     const worker = (await lab.processes()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
     const ended = await events.until("happening", ({ event }) => event === "worker-ended");
-    await deadline(end.promise, stepMs, "the end of a worker, told to the client");
+    await deadline(end.promise, timeouts.command, "the end of a worker, told to the client");
     assert.deepEqual([heard[0], heard.includes("worker-started")], ["picture", true]);
     await asked(client, String(data.id));
     await using again = await EventReader.open(`${url}${apiRoot}events`, ended.id);
     await again.until("happening", ({ event }) => event === "worker-started");
-    assert.ok(
-      again.all.every(({ event }) => event === "happening"),
-      "what was missed, and no picture",
-    );
+    assertEvery(again.all, ({ event }) => event === "happening", "what was missed, and no picture");
   });
 
   it("follows tuples of a topology that is debugged, and reads what its event logger wrote", async () => {
@@ -172,7 +168,7 @@ describe("the ui daemon", () => {
           ({ end, tuples }) => end === "completed" && tuples.every(({ settled }) => settled === "acked"),
         );
       },
-      stepMs,
+      timeouts.command,
       "a tuple whose whole tree is acked",
     );
     const [sentence, ...rest] = tree.tuples;
@@ -186,13 +182,13 @@ describe("the ui daemon", () => {
       [...spoken].sort(),
       "every word of the sentence is in the tree",
     );
-    assert.ok(tree.tuples.every(({ worker }) => worker !== null));
+    assertEvery(tree.tuples, ({ worker }) => worker !== null);
     await events.until("happening", ({ event, id: of }) => event === "tuple-sampled" && of === id);
     const { eventLogLink } = (await get(`topology/${id}/component/split`)) as { eventLogLink?: string };
     const place = new URL(eventLogLink ?? "", url);
     const line = await eventually(
       async () => (await (await fetch(place)).text()).split("\n").find((each) => each.includes(",split,")),
-      stepMs,
+      timeouts.command,
       "a line of the event logger",
     );
     assert.match(line, /^\w{3} \w{3} \d\d [\d:]{8} UTC \d{4},split,\d+,,\[w\d+, /);
@@ -232,7 +228,7 @@ async function asked(client: UiClient, id: string): Promise<void> {
       const { executors, executorStats } = await client.component(id, "split");
       return executorStats.length === executors || undefined;
     },
-    stepMs,
+    timeouts.command,
     "the numbers of every executor",
   );
   assert.ok((await client.topologyMetrics(id)).bolts.some((bolt) => bolt.id === "count"));
@@ -304,7 +300,7 @@ async function actions({ get, post }: Ui, id: string): Promise<void> {
         ? true
         : undefined;
     },
-    stepMs,
+    timeouts.command,
     "the rebalanced topology",
   );
   const profiled = await post(`topology/${id}/profiling/start/127.0.0.2:6700/1`);
@@ -312,7 +308,7 @@ async function actions({ get, post }: Ui, id: string): Promise<void> {
   assert.deepEqual(await post(`topology/${id}/kill/0`), done("kill"));
   await eventually(
     async () => (((await get("topology/summary")).topologies as unknown[]).length === 0 ? true : undefined),
-    stepMs,
+    timeouts.command,
     "the end of the topology",
   );
 }
@@ -363,7 +359,7 @@ async function withoutNimbus({ lab, url, get }: Ui): Promise<void> {
   await lab.run(["start", "nimbus1"]);
   await eventually(
     async () => ((await fetch(`${url}${apiRoot}cluster/summary`)).status === 200 ? true : undefined),
-    stepMs,
+    timeouts.command,
     "an answer",
   );
   assert.equal((await get("cluster/summary")).supervisors, 2);
@@ -380,5 +376,5 @@ function raw(url: string, request: string): Promise<string> {
     });
     socket.once("error", reject);
   });
-  return deadline(answer, stepMs, "an answer");
+  return deadline(answer, timeouts.command, "an answer");
 }

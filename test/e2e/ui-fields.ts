@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import type { UiAnswers, UiComponent, UiTopology } from "../../src/client/index.ts";
-import { eventually } from "../kit/index.ts";
+import { eventually, timeouts } from "../kit/index.ts";
 
 const worker =
   "supervisorId host port topologyId topologyName executorsTotal componentNumTasks uptime uptimeSeconds assignedMemOnHeap " +
@@ -96,8 +96,8 @@ export async function assertLikeStormUi(url: string): Promise<void> {
   const page = (query: string) => get<UiTopology>(`topology/${id}${query}`);
   const hasAcker = async (query: string) => (await page(query)).bolts.some(({ boltId }) => boltId === "__acker");
   const spout = async () => get<UiComponent>(`topology/${id}/component/${(await page("")).spouts[0]?.spoutId}`);
-  const summary = await eventually(async () => (await spout()).spoutSummary?.[0], 60_000, "numbers");
-  await eventually(async () => (await hasAcker("?sys=true")) || undefined, 60_000, "an acker");
+  const summary = await eventually(async () => (await spout()).spoutSummary?.[0], timeouts.command, "numbers");
+  await eventually(async () => (await hasAcker("?sys=true")) || undefined, timeouts.command, "an acker");
   assert.deepEqual(await Promise.all(["?sys=1", "?sys=true", "?sys=True"].map(hasAcker)), [false, true, true]);
   const { workers, owner, spouts } = await page("");
   assert.deepEqual([...new Set(workers.map((each) => each.owner))], [owner]);

@@ -8,9 +8,9 @@ import { defineTopology, openModule, packCode, topologyToThrift } from "../../sr
 import { connectThrift } from "../../src/rpc/index.ts";
 import { toConf } from "../../src/topology/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { eventually, repositoryRoot } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { bundledTextTotals } from "../kit/word-count.ts";
-import { clusterHome, commandMs } from "./cluster-processes.ts";
+import { clusterHome } from "./cluster-processes.ts";
 
 const file = resolve(repositoryRoot, "labs/word-count/solution/topology.ts");
 
@@ -72,7 +72,7 @@ describe("workers of a cluster", () => {
         .reduce((total, task) => total + (task.componentId === "spout" ? task.acked : 0), 0);
       return sum === bundledTextTotals.lines && all.every(({ quiet }) => quiet) ? true : undefined;
     };
-    await eventually(acked, commandMs * 2, "every line of the text is acked");
+    await eventually(acked, timeouts.cluster, "every line of the text is acked");
 
     const workers = async () => (await lab.processes()).filter(({ role, pid }) => role === "worker" && pid !== null);
     const [first, second] = await workers();
@@ -80,7 +80,7 @@ describe("workers of a cluster", () => {
     process.kill(first.pid, "SIGKILL");
     const respawned = await eventually(
       async () => (await workers()).find(({ id, pid }) => id === first.id && pid !== first.pid),
-      commandMs,
+      timeouts.command,
       "the killed worker's successor",
     );
 

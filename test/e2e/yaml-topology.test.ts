@@ -4,10 +4,10 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { eventually, startStormLab, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { eventually, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { writeFiles } from "../unit/code/author-code.ts";
-import { clusterHome, commandMs } from "./cluster-processes.ts";
-import { assertThreeLines, plain, timeoutMs } from "./local-runs.ts";
+import { clusterHome } from "./cluster-processes.ts";
+import { assertThreeLines, plain } from "./local-runs.ts";
 
 const files = {
   "topology.yaml": `name: \${topology}
@@ -96,7 +96,7 @@ const flux = ["topology.yaml", "--filter", "dev.properties", "--env-filter"];
 
 async function run(folder: TemporaryDirectory, args: readonly string[], exitCode = 0): Promise<string> {
   await using child = startStormLab(args, { cwd: folder.path, env: { ...plain, TIMES: "10" } });
-  await child.assertExit(exitCode, timeoutMs);
+  await child.assertExit(exitCode, timeouts.command);
   return exitCode === 0 ? child.stdout : child.stderr;
 }
 
@@ -118,7 +118,7 @@ describe("a topology in YAML", () => {
     assert.match(submitted, /^submitted counted .*\n(.*count\[\d-\d\].*\n)+/);
     const line = await eventually(
       async () => /.*\[a, 20\].*/.exec(await lab.run(["logs", "counted", "--grep", "a, 20"]))?.[0],
-      commandMs,
+      timeouts.command,
       "the last count in the log",
     );
     assert.match(line, /source: count:\d+, stream: default, \[a, 20\]/);

@@ -10,8 +10,9 @@ import {
   startStormLab,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
-import { runtime, stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 const plain = { NO_COLOR: "1", FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined, STORM_LAB_OUTPUT: undefined };
 
@@ -39,7 +40,7 @@ describe("storm-lab zk", () => {
   }
   async function text(...words: string[]): Promise<string> {
     await using child = start(...words);
-    await child.assertExit(0, stepMs);
+    await child.assertExit(0, timeouts.process);
     assert.equal(child.stderr, "");
     return child.stdout;
   }
@@ -49,7 +50,7 @@ describe("storm-lab zk", () => {
   /** The code in the first of exactly three lines. */
   async function error(exitCode: number, ...words: string[]): Promise<string | undefined> {
     await using child = start(...words);
-    await child.assertExit(exitCode, stepMs);
+    await child.assertExit(exitCode, timeouts.process);
     assert.equal(child.stdout, "");
     assert.equal(child.stderr.trimEnd().split("\n").length, 3, child.stderr);
     return /SL-[A-Z-]+/.exec(child.stderr)?.[0];
@@ -60,10 +61,10 @@ describe("storm-lab zk", () => {
     const yaml = directory.join("storm.yaml");
     await writeFile(yaml, `storm.zookeeper.servers: ["${host}"]\nstorm.zookeeper.port: ${port}\n`);
     await using child = startStormLab(["zk", "ls", "/", "--config", yaml], { env: plain });
-    await child.assertExit(0, stepMs);
+    await child.assertExit(0, timeouts.process);
     assert.equal(child.stdout, "zookeeper\n");
     await using word = startStormLab(["zk", "four-letter", "ruok", "--config", yaml], { env: plain });
-    await word.assertExit(0, stepMs);
+    await word.assertExit(0, timeouts.process);
     assert.equal(word.stdout, "imok\n");
   });
 
@@ -115,18 +116,18 @@ describe("storm-lab zk", () => {
   it("tells of changes as they come", async () => {
     await text("create", "/watched", "0");
     await using watching = start("watch", "-R", "-n", "3", "/watched");
-    await watching.line(/^watching \/watched$/, stepMs);
+    await watching.line(/^watching \/watched$/, timeouts.process);
     await text("set", "/watched", "1");
     await text("create", "/watched/child");
     await text("delete", "/watched/child");
-    await watching.assertExit(0, stepMs);
+    await watching.assertExit(0, timeouts.process);
     assert.equal(watching.stdout, "NodeDataChanged /watched\nNodeCreated /watched/child\nNodeDeleted /watched/child\n");
     await using endless = start("watch", "/watched", "-o", "ndjson");
-    await endless.line(/^watching/, stepMs);
+    await endless.line(/^watching/, timeouts.process);
     await text("set", "/watched", "2");
-    await endless.line(/NodeDataChanged/, stepMs);
+    await endless.line(/NodeDataChanged/, timeouts.process);
     endless.signal("SIGINT");
-    await endless.assertExit(130, stepMs);
+    await endless.assertExit(130, timeouts.process);
     assert.deepEqual(JSON.parse(endless.stdout), { type: "NodeDataChanged", path: "/watched" });
   });
 
@@ -141,7 +142,7 @@ describe("storm-lab zk", () => {
     const nobody = `127.0.0.1:${await freePort()}`;
     const servers = `${nobody},${address}`;
     await using child = startStormLab(["zk", "four-letter", "ruok", "--server", servers], { env: plain });
-    await child.assertExit(0, stepMs);
+    await child.assertExit(0, timeouts.process);
     assert.equal(child.stdout, `${nobody}\ndoes not answer\n\n${address}\nimok\n\n`);
   });
 
@@ -169,11 +170,11 @@ describe("storm-lab zk", () => {
       ["four-letter", "ruok"],
     ]) {
       await using child = startStormLab(["zk", ...words, "--server", nobody], { env: plain });
-      await child.assertExit(4, stepMs);
+      await child.assertExit(4, timeouts.process);
       assert.match(child.stderr, /SL-ZK-UNREACHABLE.*ECONNREFUSED/);
     }
     await using wrong = startStormLab(["zk", "ls", "/", "--server", "nowhere:port"], { env: plain });
-    await wrong.assertExit(2, stepMs);
+    await wrong.assertExit(2, timeouts.process);
     assert.match(wrong.stderr, /SL-ZK-CONNECT-STRING/);
   });
 });

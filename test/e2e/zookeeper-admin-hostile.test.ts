@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../src/base/index.ts";
-import { deadline, freePort, temporaryDirectory } from "../kit/index.ts";
-import { stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { deadline, freePort, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** Sends the bytes and closes its side. Resolves with the whole answer when the server has closed too. */
 function exchange(port: number, bytes: Uint8Array): Promise<string> {
@@ -19,7 +19,7 @@ function exchange(port: number, bytes: Uint8Array): Promise<string> {
     socket.on("close", () => resolve(text));
     socket.end(bytes);
   });
-  return deadline(answer, stepMs, "an answer or the end");
+  return deadline(answer, timeouts.process, "an answer or the end");
 }
 
 function silent(port: number): Promise<Socket> {
@@ -43,7 +43,7 @@ async function withAdminPort(body: (port: number, stillServes: () => Promise<voi
   let written = 0;
   const stillServes = async (): Promise<void> => {
     assert.match(await exchange(port, Buffer.from("GET /commands/ruok HTTP/1.0\r\n\r\n")), /^HTTP\/1\.1 200 OK/);
-    await deadline(client.create(`/alive-${++written}`), stepMs, "a write");
+    await deadline(client.create(`/alive-${++written}`), timeouts.process, "a write");
   };
   await stillServes();
   await body(port, stillServes);

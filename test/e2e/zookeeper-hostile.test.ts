@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { SeededRandom, type Socket } from "../../src/base/index.ts";
-import { deadline, eventually, type RunningProcess, temporaryDirectory } from "../kit/index.ts";
-import { runtime, stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { deadline, eventually, type RunningProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** A connection that only sends bytes. */
 class Raw {
@@ -27,7 +27,7 @@ class Raw {
   }
 
   static async open(port: number): Promise<Raw> {
-    return new Raw(await runtime.net.connect({ host: "127.0.0.1", port, timeoutMs: stepMs }));
+    return new Raw(await runtime.net.connect({ host: "127.0.0.1", port, timeoutMs: timeouts.process }));
   }
 
   received(bytes: number): Promise<void> {
@@ -37,7 +37,7 @@ class Raw {
       };
       this.#onData();
     });
-    return deadline(enough, stepMs, `${bytes} bytes`);
+    return deadline(enough, timeouts.process, `${bytes} bytes`);
   }
 }
 
@@ -87,8 +87,8 @@ async function withServer(
   let written = 0;
   const stillServes = async (): Promise<void> => {
     const path = `/alive-${++written}`;
-    await deadline(client.create(path, Buffer.from(path)), stepMs, "a write beside hostile bytes");
-    assert.equal((await deadline(client.getData(path), stepMs, "a read"))?.data?.toString(), path);
+    await deadline(client.create(path, Buffer.from(path)), timeouts.process, "a write beside hostile bytes");
+    assert.equal((await deadline(client.getData(path), timeouts.process, "a read"))?.data?.toString(), path);
   };
   await stillServes();
   await body(zookeeper, child, stillServes);
@@ -114,7 +114,7 @@ describe("hostile bytes at the client port", () => {
           raw.socket.write(random.below(4) === 0 ? body : frame(body));
         }
         raw.socket.end();
-        await deadline(raw.closed, stepMs, `the end of the connection with seed ${seed}`);
+        await deadline(raw.closed, timeouts.process, `the end of the connection with seed ${seed}`);
         if (seed % 50 === 0) await stillServes();
       }
     });
@@ -127,7 +127,7 @@ describe("hostile bytes at the client port", () => {
         raw.socket.write(Buffer.from(connect));
         await raw.received(connectReplyBytes);
         raw.socket.write(int(length));
-        await deadline(raw.closed, stepMs, `the refusal of a packet of ${length} bytes`);
+        await deadline(raw.closed, timeouts.process, `the refusal of a packet of ${length} bytes`);
       }
     });
   });
@@ -205,8 +205,8 @@ describe("limits", () => {
       await raw.received(connectReplyBytes);
     }
     const fourth = await Raw.open(zookeeper.clientPort);
-    await deadline(fourth.closed, stepMs, "the refusal of the fourth connection");
-    await child.line(/Too many connections from \/127\.0\.0\.1 - max is 3/, stepMs);
+    await deadline(fourth.closed, timeouts.process, "the refusal of the fourth connection");
+    await child.line(/Too many connections from \/127\.0\.0\.1 - max is 3/, timeouts.process);
     for (const raw of held) raw.socket.destroy();
     await child.kill();
   });
@@ -216,7 +216,7 @@ describe("limits", () => {
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["nio.sessionlessCnxnTimeout=500"]);
     await using child = await zookeeper.serving();
     const silent = await Raw.open(zookeeper.clientPort);
-    await deadline(silent.closed, stepMs, "the end of a silent connection");
+    await deadline(silent.closed, timeouts.process, "the end of a silent connection");
     await child.kill();
   });
 });
@@ -230,7 +230,7 @@ describe("connections that have ended", () => {
         for (let count = 0; count < 20; count++) {
           const raw = await Raw.open(clientPort);
           raw.socket.write(Buffer.from(word));
-          await deadline(raw.closed, stepMs, `the end after ${word}`);
+          await deadline(raw.closed, timeouts.process, `the end after ${word}`);
         }
       }
       const wrongPassword = Buffer.from(connect);
@@ -238,16 +238,16 @@ describe("connections that have ended", () => {
       for (let count = 0; count < 20; count++) {
         const refused = await Raw.open(clientPort);
         refused.socket.write(Buffer.from(wrongPassword));
-        await deadline(refused.closed, stepMs, "the end of a session that is not there");
+        await deadline(refused.closed, timeouts.process, "the end of a session that is not there");
         const leaving = await Raw.open(clientPort);
         leaving.socket.write(Buffer.from(connect));
         leaving.socket.write(frame(int(1), int(-11)));
-        await deadline(leaving.closed, stepMs, "the end of a closed session");
+        await deadline(leaving.closed, timeouts.process, "the end of a closed session");
       }
       await stillServes();
       await eventually(
         () => (open() <= before + 2 ? true : undefined),
-        stepMs,
+        timeouts.process,
         "the descriptors of closed connections",
       );
     });

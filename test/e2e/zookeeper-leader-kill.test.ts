@@ -8,7 +8,7 @@ import { askFourLetterWord, openZooKeeper, type ZooKeeperClient } from "../../sr
 import type { ContractEnsemble, ContractServer } from "../contract/zookeeper/contract.ts";
 import { startOurs } from "../contract/zookeeper/ours.ts";
 import { runtime } from "../contract/zookeeper/world.ts";
-import { eventually } from "../kit/index.ts";
+import { eventually, timeouts } from "../kit/index.ts";
 
 const seconds = Number(process.env.STORM_LAB_KILL_SECONDS ?? 12);
 const writers = 8;
@@ -46,11 +46,11 @@ async function killLeaders(ensemble: ContractEnsemble): Promise<number[]> {
   const endMs = runtime.clock.monotonicMs() + seconds * 1000;
   while (runtime.clock.monotonicMs() < endMs) {
     await new Promise<void>((resolve) => runtime.timers.after(calmMs, resolve));
-    const leader = await eventually(() => leaderOf(ensemble.servers), 20_000, "a leader");
+    const leader = await eventually(() => leaderOf(ensemble.servers), timeouts.response, "a leader");
     const others = ensemble.servers.filter((server) => server !== leader);
     await leader.kill();
     const killedMs = runtime.clock.monotonicMs();
-    await eventually(() => leaderOf(others), 20_000, "another leader");
+    await eventually(() => leaderOf(others), timeouts.response, "another leader");
     tookMs.push(runtime.clock.monotonicMs() - killedMs);
     leader.start();
     await Promise.all(ensemble.servers.map((server) => server.served()));
@@ -59,7 +59,7 @@ async function killLeaders(ensemble: ContractEnsemble): Promise<number[]> {
 }
 
 test("nothing acknowledged is lost when leaders are killed under writers", {
-  timeout: seconds * 1000 + 300_000,
+  timeout: seconds * 1000 + timeouts.cluster,
 }, async (context) => {
   const ensemble = await startOurs(3);
   try {

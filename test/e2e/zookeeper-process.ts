@@ -2,10 +2,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { realRuntime } from "../../src/base/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
-import { freePort, type RunningProcess, startStormLab, type TemporaryDirectory } from "../kit/index.ts";
+import { freePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
 export const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
-export const stepMs = 60_000;
 
 export class ZooKeeperProcess {
   readonly directory: TemporaryDirectory;
@@ -42,7 +41,7 @@ export class ZooKeeperProcess {
   /** Starts it, and waits until it serves. */
   async serving(): Promise<RunningProcess> {
     const child = this.start();
-    await child.line(/^zookeeper serves clients/, stepMs);
+    await child.line(/^zookeeper serves clients/, timeouts.process);
     return child;
   }
 

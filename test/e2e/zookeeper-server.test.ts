@@ -4,12 +4,12 @@ import { readdir, readFile } from "node:fs/promises";
 import { get } from "node:http";
 import { describe, it } from "node:test";
 import { askFourLetterWord } from "../../src/zookeeper/index.ts";
-import { deadline, freePort, startStormLab, temporaryDirectory } from "../kit/index.ts";
+import { deadline, freePort, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertRefusesOtherPages } from "./strange-requests.ts";
-import { runtime, stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 function word(port: number, name: string): Promise<string> {
-  return askFourLetterWord(runtime, { host: "127.0.0.1", port }, name, stepMs);
+  return askFourLetterWord(runtime, { host: "127.0.0.1", port }, name, timeouts.process);
 }
 
 describe("storm-lab zookeeper", () => {
@@ -23,7 +23,7 @@ describe("storm-lab zookeeper", () => {
       await client.create("/a/e", null, { mode: "ephemeral" });
       await client.close();
       child.signal("SIGTERM");
-      await child.assertExit(143, stepMs);
+      await child.assertExit(143, timeouts.process);
     }
     await using again = await zookeeper.serving();
     await using client = zookeeper.client();
@@ -31,7 +31,7 @@ describe("storm-lab zookeeper", () => {
     assert.equal(await client.exists("/a/e"), null, "its session was closed");
     await client.close();
     again.signal("SIGINT");
-    await again.assertExit(130, stepMs);
+    await again.assertExit(130, timeouts.process);
   });
 
   it("keeps every acknowledged write through kill -9 at any moment", async () => {
@@ -58,7 +58,7 @@ describe("storm-lab zookeeper", () => {
           }
         }
       });
-      await deadline(Promise.all(writers), stepMs, "the writers");
+      await deadline(Promise.all(writers), timeouts.process, "the writers");
       assert.ok(acknowledged.length >= wanted);
     }
     await using last = await zookeeper.serving();
@@ -153,12 +153,12 @@ describe("storm-lab zookeeper", () => {
     await ZooKeeperProcess.prepare(directory);
     const words = ["zookeeper", "--config", "zoo.cfg", "--pid-file", "zookeeper.pid"];
     await using child = startStormLab(words, { cwd: directory.path });
-    await child.line(/^zookeeper serves clients/, stepMs);
+    await child.line(/^zookeeper serves clients/, timeouts.process);
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     const left = (await readdir(directory.path)).sort();
     assert.deepEqual(left, ["data", "zoo.cfg", "zookeeper.pid", "zookeeper.pid.identity"]);
     await using second = startStormLab(words, { cwd: directory.path });
-    await second.assertExit(5, stepMs);
+    await second.assertExit(5, timeouts.process);
     assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid names process ${child.pid}, `));
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     await child.kill();

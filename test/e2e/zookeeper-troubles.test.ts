@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { freePorts, type RunningProcess, temporaryDirectory } from "../kit/index.ts";
-import { runtime, stepMs, ZooKeeperProcess } from "./zookeeper-process.ts";
+import { freePorts, type RunningProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** Returns the three lines of the error at the end of the output. */
 async function refusal(child: RunningProcess, exitCode: number): Promise<string> {
-  await child.assertExit(exitCode, stepMs);
+  await child.assertExit(exitCode, timeouts.process);
   const lines = child.stderr.trimEnd().split("\n");
   const start = lines.findIndex((line) => /^✗ SL-/.test(line));
   assert.equal(lines.length - start, 3, child.stderr);
@@ -118,7 +118,7 @@ describe("storm-lab zookeeper refuses to start", () => {
       for (let count = 0; count < 20; count++) await client.create(`/n${count}`, Buffer.alloc(100));
       await client.close();
       child.signal("SIGTERM");
-      await child.exit(stepMs);
+      await child.exit(timeouts.process);
     }
     const path = directory.join("data", "version-2", "log.1");
     const log = await readFile(path);

@@ -2,10 +2,8 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { meetingOf } from "../../labs/class/index.ts";
-import { startProcess, stormLabWords, temporaryDirectory } from "../kit/index.ts";
+import { startProcess, stormLabWords, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-
-const timeoutMs = 60_000;
 
 it("class serve says that it is alone, and gives a new word when a network appears", {
   skip: hostsSkipped,
@@ -14,13 +12,13 @@ it("class serve says that it is alone, and gives a new word when a network appea
   const env = { STORM_LAB_HOME: home.path, STORM_LAB_LANG: "en" };
   const alone = ["--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"];
   await using serve = startProcess("unshare", [...alone, ...stormLabWords(), "class", "serve"], { env });
-  await serve.line(/this word works only on this machine/, timeoutMs);
-  const [, first = ""] = await serve.line(/class join (\S+)/, timeoutMs);
+  await serve.line(/this word works only on this machine/, timeouts.command);
+  const [, first = ""] = await serve.line(/class join (\S+)/, timeouts.command);
   assert.equal(meetingOf(first).host, "127.0.0.1");
   const cable = "ip link add eth0 type veth peer name eth1 && ip address add 192.168.1.20/24 dev eth0";
   const script = `${cable} && ip link set eth0 up && ip link set eth1 up`;
   await using plug = startProcess("nsenter", ["--net", "--target", String(serve.pid), "sh", "-c", script]);
-  await plug.assertExit(0, timeoutMs);
-  const [, second = ""] = await serve.line(new RegExp(`class join (?!${first})(\\S+)`), timeoutMs);
+  await plug.assertExit(0, timeouts.command);
+  const [, second = ""] = await serve.line(new RegExp(`class join (?!${first})(\\S+)`), timeouts.command);
   assert.equal(meetingOf(second).host, "192.168.1.20");
 });

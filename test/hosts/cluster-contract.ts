@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { wordCountJar } from "../interop/word-count-jar.ts";
-import { eventually, outputOf, type RunningProcess, temporaryDirectory } from "../kit/index.ts";
+import { eventually, outputOf, type RunningProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
 
 export interface Steering {
   /** Runs the executable. Nobody is there to answer questions. */
@@ -14,8 +14,6 @@ export interface Steering {
   /** Returns what is on the hosts, or on one of them, that was not there before the cluster. */
   left(node?: string): Promise<readonly string[]>;
 }
-
-const patienceMs = 180_000;
 
 const javaLines = 50;
 
@@ -31,7 +29,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
   const isHere = changeProgram === null;
   /** A step on a node with a machine of its own names the node. */
   const on = (node: string) => (isHere ? "" : `${node}: `);
-  const run = (...words: string[]): Promise<string> => outputOf(steering().stormLab(...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(steering().stormLab(...words), timeouts.largeCluster);
   const rows = async () => JSON.parse(await run("ps", "-o", "json")) as Row[];
 
   it("shows its plan and does nothing", async () => {
@@ -78,12 +76,12 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
       await using folder = await temporaryDirectory();
       const words = [await wordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
       await using submit = steering().stormLab("submit", "-c", "topology.workers=2", ...words);
-      await submit.assertExit(0, patienceMs);
+      await submit.assertExit(0, timeouts.largeCluster);
       assert.match(submit.stderr, /^give the cluster Apache Storm [\d.]+ \(1\d\d MB, once for all its nodes\)$/m);
       const reports = () => Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
       const areAcked = async () =>
         (await reports()).some((report) => report.split(" ")[1] === `${javaLines}`) || undefined;
-      await eventually(areAcked, patienceMs, "all lines to be acked");
+      await eventually(areAcked, timeouts.largeCluster, "all lines to be acked");
       const workers = (await rows()).filter(({ isJava }) => isJava);
       assert.equal(workers.length, 2);
       assert.deepEqual([...new Set(workers.map(({ node }) => node))].sort(), javaNodes);
@@ -94,7 +92,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     assert.equal(await run("stop", "supervisor2"), "stopped supervisor2\n");
     assert.equal((await rows()).find(({ id }) => id === "supervisor2")?.state, "stopped");
     await using doctor = steering().stormLab("doctor");
-    await doctor.assertExit(3, patienceMs);
+    await doctor.assertExit(3, timeouts.largeCluster);
     assert.match(doctor.stdout, new RegExp(`^✗ SL-DOCTOR-STOPPED ${on("node3")}supervisor2 does not run$`, "m"));
     assert.match(await run("up", "--yes"), new RegExp(`✓ ${on("node3")}start supervisor2`));
   });
@@ -103,13 +101,13 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     await run("fault", "partition", "node3");
     await eventually(
       async () => /supervisors: 1 of 2/.test(await run("status")) || undefined,
-      patienceMs,
+      timeouts.largeCluster,
       "nimbus to miss node3",
     );
     await run("fault", "heal");
     await eventually(
       async () => /supervisors: 2 of 2/.test(await run("status")) || undefined,
-      patienceMs,
+      timeouts.largeCluster,
       "node3 to be back",
     );
   });
@@ -132,7 +130,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
         const text = await run("status");
         return (!text.includes("✗") && text.includes("of 4 slots used")) || undefined;
       },
-      patienceMs,
+      timeouts.largeCluster,
       "workers in the slots that are left",
     );
     await run("scale", "supervisor=-1", "zookeeper=1", "--yes");

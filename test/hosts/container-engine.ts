@@ -2,7 +2,13 @@
  * A container engine that belongs to one test: Docker or Podman in namespaces of its own. So its processes, networks, mounts and firewall
  * rules always disappear with it. It has no network to the outside, so nothing can come from a registry.
  */
-import { type RunningProcess, startProcess, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import {
+  type RunningProcess,
+  startProcess,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
 
 export interface ContainerEngine extends AsyncDisposable {
@@ -13,8 +19,6 @@ export interface ContainerEngine extends AsyncDisposable {
   /** Shows this folder of the machine in the volume of Docker's later containers, under this name. */
   share(folder: string, volume: string, name: string): Promise<void>;
 }
-
-const startMs = 60_000;
 
 /**
  * The shell is the first process of the namespace. It adopts processes that the engine leaves behind, and when it ends, all of them end.
@@ -42,7 +46,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     await folder[Symbol.asyncDispose]();
   };
   try {
-    await daemon.line(/API (listen|service listening) on/, startMs);
+    await daemon.line(/API (listen|service listening) on/, timeouts.command);
   } catch (error) {
     await end();
     throw error;
@@ -55,7 +59,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
       const script = 'mkdir -p "$2" && mount --bind "$1" "$2"';
       const words = ["--mount", "--target", String(daemon.pid), "sh", "-c", script, "sh", shared, place];
       await using command = startProcess("nsenter", words);
-      await command.assertExit(0, startMs);
+      await command.assertExit(0, timeouts.command);
     },
     [Symbol.asyncDispose]: end,
   };

@@ -1,7 +1,13 @@
 /** The machine that runs and manages a cluster of containers. It has an engine, the executable and a cluster.yaml. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type RunningProcess, repositoryRoot, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import {
+  type RunningProcess,
+  repositoryRoot,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 import { type ContainerEngine, startContainerEngine } from "./container-engine.ts";
 
 export interface ContainerLab extends AsyncDisposable {
@@ -15,7 +21,6 @@ export interface ContainerLab extends AsyncDisposable {
   changeProgram(node: string): Promise<void>;
 }
 
-const answerMs = 60_000;
 const program = "/export/server/storm-lab/bin/storm-lab";
 // A running program's file cannot be overwritten.
 const changeScript = `cp ${program} ${program}.other && echo >>${program}.other && mv -fT ${program}.other ${program}`;
@@ -28,7 +33,7 @@ export async function startContainerLab(): Promise<ContainerLab> {
   const { DOCKER_HOST } = engine.environment;
   const docker: ContainerLab["docker"] = async (...words) => {
     await using command = engine.inside("docker", ["--host", DOCKER_HOST, ...words]);
-    await command.assertExit(0, answerMs);
+    await command.assertExit(0, timeouts.command);
     return command.stdout.split("\n").filter((line) => line !== "");
   };
   return {

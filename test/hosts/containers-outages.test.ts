@@ -1,10 +1,10 @@
 import { after, before, describe } from "node:test";
 import { must } from "../../src/base/index.ts";
+import { timeouts } from "../kit/index.ts";
 import { type ContainerLab, startContainerLab } from "./container-steering.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { outagesContract } from "./outages-contract.ts";
 
-const patienceMs = 180_000;
 const nodes = ["node1", "node2", "node3"];
 const containerOf = (node: string) => `storm-lab-three-${node}`;
 
@@ -21,7 +21,7 @@ describe("a word count in containers that are not always there", { skip: hostsSk
 
   async function up(): Promise<void> {
     await using command = lab.stormLab("up", "--yes");
-    await command.assertExit(0, patienceMs);
+    await command.assertExit(0, timeouts.largeCluster);
   }
 
   /** Changes the end of the node's cable that is on the engine's side. */
@@ -29,7 +29,7 @@ describe("a word count in containers that are not always there", { skip: hostsSk
     const [number] = await lab.docker("exec", containerOf(node), "cat", "/sys/class/net/eth0/iflink");
     const find = `ip -o link | sed -n 's/^${must(number, node)}: \\([^@:]*\\).*/\\1/p'`;
     await using command = lab.engine.inside("sh", ["-ec", `ip link set "$(${find})" ${state}`]);
-    await command.assertExit(0, patienceMs);
+    await command.assertExit(0, timeouts.largeCluster);
   }
 
   outagesContract(() => ({

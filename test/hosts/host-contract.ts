@@ -5,9 +5,8 @@ import { writeFile } from "node:fs/promises";
 import { PassThrough } from "node:stream";
 import { after, before, describe, it } from "node:test";
 import type { Host } from "../../provision/index.ts";
-import { deadline, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { deadline, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 
-const answerMs = 30_000;
 const fileBytes = 24 * 1024 * 1024;
 /** The minimum number of bytes that are sent before a transfer is interrupted. */
 const cutAfterBytes = 4 * 1024 * 1024;
@@ -39,7 +38,7 @@ export function hostContract(open: () => Promise<Host>): void {
     const size = () => ({ columns: 97, rows: 31 });
     const code = await deadline(
       host.shell({ input, output, type: "xterm", size, onResize: () => () => {} }),
-      answerMs,
+      timeouts.process,
       "the end of the shell",
     );
     assert.equal(code, 5, text);
@@ -108,10 +107,10 @@ export function hostContract(open: () => Promise<Host>): void {
         },
       });
       running.catch(() => {});
-      await deadline(first.promise, answerMs, "a line of a program that goes on");
+      await deadline(first.promise, timeouts.process, "a line of a program that goes on");
       assert.deepEqual(lines, ["one", "two"]);
       ending.abort();
-      await deadline(assert.rejects(running), answerMs, "the end of what was given up");
+      await deadline(assert.rejects(running), timeouts.process, "the end of what was given up");
     });
 
     it("that says a lot", async () => {
@@ -140,9 +139,9 @@ export function hostContract(open: () => Promise<Host>): void {
       const script = "sleep 1000 & echo $! $$; wait";
       const running = host.run(["sh", "-c", script], { signal: ending.signal, onLine: begun.resolve });
       running.catch(() => {});
-      const pids = await deadline(begun.promise, answerMs, "the ids of the processes");
+      const pids = await deadline(begun.promise, timeouts.process, "the ids of the processes");
       ending.abort();
-      await deadline(assert.rejects(running), answerMs, "the end of what was given up");
+      await deadline(assert.rejects(running), timeouts.process, "the end of what was given up");
       const { stdout } = await sh(`for pid in ${pids}; do kill -0 $pid 2>/dev/null && echo $pid; done`);
       assert.equal(stdout, "");
       await assert.rejects(host.run(["true"], { signal: ending.signal }));

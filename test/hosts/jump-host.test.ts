@@ -5,13 +5,12 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
 import { must, realRuntime } from "../../src/base/index.ts";
-import { eventually, outputOf, repositoryRoot } from "../kit/index.ts";
+import { eventually, outputOf, repositoryRoot, timeouts } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 import { hostsHome, program, startStormLab } from "./steering.ts";
 
-const patienceMs = 180_000;
 /** A host that is off may delay a command by this time, which is less than the ten seconds that `up` waits. */
 const offMs = 9000;
 
@@ -42,7 +41,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
 
   it("cannot be reached without it", async () => {
     for (const port of [22, 6627]) {
@@ -64,9 +63,9 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
 
   it("is followed by the dashboard, line by line and on a terminal", async () => {
     await using lines = startStormLab(lab, "dashboard");
-    await lines.line(/nimbus: \S+ leads/, patienceMs);
+    await lines.line(/nimbus: \S+ leads/, timeouts.largeCluster);
     lines.signal("SIGINT");
-    await lines.assertExit(130, patienceMs);
+    await lines.assertExit(130, timeouts.largeCluster);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };
     await using screen = new TestTerminal([program, "dashboard"], env, { columns: 120, rows: 40 }, lab.localHome);
     await screen.until(/● live[\s\S]*word-count +2\/2/);
@@ -88,7 +87,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     assert.match(logs.stderr, /node3 is not reached/);
     await eventually(
       async () => /ZooKeeper: 2 of 3 serve/.test(await run("status")) || undefined,
-      patienceMs,
+      timeouts.largeCluster,
       "the others to go on",
     );
     await using status = startStormLab(lab, "status");

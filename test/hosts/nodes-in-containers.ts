@@ -4,11 +4,10 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, it } from "node:test";
 import { type Host, openContainers, removeContainers } from "../../provision/index.ts";
 import { must, realRuntime } from "../../src/base/index.ts";
-import { deadline, startProcess, temporaryDirectory } from "../kit/index.ts";
+import { deadline, startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { startSshServer } from "../kit/ssh-server.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 
-const answerMs = 60_000;
 const home = "/export/server/storm-lab";
 const runtime = realRuntime({ name: "test", self: { command: [] }, level: "error" });
 const localUser = { name: "me", home: "/nonexistent" };
@@ -43,7 +42,7 @@ export function nodesInContainers(kind: EngineKind): void {
     removeContainers(cluster, { ...access(), ...options });
   const docker = async (...words: string[]): Promise<string> => {
     await using client = startProcess("docker", words, { env: engine.environment });
-    await client.assertExit(0, answerMs);
+    await client.assertExit(0, timeouts.command);
     return client.stdout.trim();
   };
   const said = async (host: Host, ...words: string[]): Promise<string> => {
@@ -58,10 +57,10 @@ export function nodesInContainers(kind: EngineKind): void {
     const ending = new AbortController();
     const serving = node1.run(["storm-lab", "-e", server], { signal: ending.signal, onLine: up.resolve });
     serving.catch(up.reject);
-    await deadline(up.promise, answerMs, "the server in node1");
+    await deadline(up.promise, timeouts.command, "the server in node1");
     assert.equal(await said(node2, "storm-lab", "-e", asking(`${node1.address}:8080`)), "node1");
     await using client = engine.inside(process.execPath, ["-e", asking("127.0.0.1:8080")]);
-    await client.assertExit(0, answerMs);
+    await client.assertExit(0, timeouts.command);
     assert.equal(client.stdout, "node1\n");
     ending.abort();
     await assert.rejects(serving);
@@ -102,7 +101,7 @@ export function nodesInContainers(kind: EngineKind): void {
     const script = "trap 'echo in order >\"$STORM_LAB_HOME/end\"; exit 0' TERM; echo up; while :; do sleep 0.1; done";
     const running = node1.run(["sh", "-c", script], { onLine: up.resolve });
     running.catch(up.reject);
-    await deadline(up.promise, answerMs, "a program in node1");
+    await deadline(up.promise, timeouts.command, "a program in node1");
     await docker("stop", "storm-lab-c1-node1");
     assert.equal((await running).code, 0);
     await assert.rejects(node1.run(["true"]), { code: "SL-HOST-LOST" });
@@ -120,7 +119,7 @@ export function nodesInContainers(kind: EngineKind): void {
     const [node1] = await open();
     const orphan = await said(node1, "sh", "-c", "(sleep 0.01 >/dev/null & echo $!)");
     const gone = `while kill -0 ${orphan} 2>/dev/null; do sleep 0.01; done`;
-    await deadline(node1.run(["sh", "-c", gone]), answerMs, "the end of an orphan");
+    await deadline(node1.run(["sh", "-c", gone]), timeouts.command, "the end of an orphan");
   });
 
   it("are unwell when a daemon has died", async () => {
@@ -141,7 +140,7 @@ export function nodesInContainers(kind: EngineKind): void {
     const script = "trap 'echo once more >\"$STORM_LAB_HOME/end\"; exit 0' TERM; echo up; while :; do sleep 0.1; done";
     const running = node1.run(["sh", "-c", script], { onLine: up.resolve });
     running.catch(up.reject);
-    await deadline(up.promise, answerMs, "a program in node1");
+    await deadline(up.promise, timeouts.command, "a program in node1");
     const [again] = await open({ at: "127.0.0.2" });
     await Promise.allSettled([running]);
     assert.equal(await said(again, "cat", `${home}/end`), "once more");

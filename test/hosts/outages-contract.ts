@@ -7,7 +7,7 @@ import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
 import { realRuntime } from "../../src/base/index.ts";
-import { outputOf, type RunningProcess, repositoryRoot } from "../kit/index.ts";
+import { outputOf, type RunningProcess, repositoryRoot, timeouts } from "../kit/index.ts";
 import { accountOf } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 
@@ -28,12 +28,11 @@ export interface UnsteadyMachines {
 
 const cutSeconds = Number(process.env.STORM_LAB_CUT_SECONDS ?? 12);
 const perSecond = 100;
-const patienceMs = 180_000;
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
 export function outagesContract(machines: () => UnsteadyMachines): void {
   const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
-  const run = (...words: string[]): Promise<string> => outputOf(machines().stormLab(...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(machines().stormLab(...words), timeouts.largeCluster);
 
   /** Causes the outage in the middle of the text. */
   async function underWordCount(name: string, seconds: number, outage: () => Promise<unknown>): Promise<string> {

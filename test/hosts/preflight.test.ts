@@ -1,15 +1,15 @@
 /** Checks that unsuitable machines are found before anything is sent to them. */
+
 import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, beforeEach, describe, it } from "node:test";
 import { type Host, openSshHost } from "../../provision/index.ts";
 import { must, realRuntime } from "../../src/base/index.ts";
+import { timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
-
-const patienceMs = 60_000;
 
 describe("hosts before a cluster", { skip: hostsSkipped }, () => {
   const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
@@ -22,7 +22,7 @@ describe("hosts before a cluster", { skip: hostsSkipped }, () => {
 
   const stormLab = async (code: number, ...words: string[]) => {
     await using command = startStormLab(lab, ...words);
-    await command.assertExit(code, patienceMs);
+    await command.assertExit(code, timeouts.command);
     return command.stdout + command.stderr;
   };
   const asRoot = async <T>(number: number, work: (host: Host) => Promise<T>): Promise<T> => {

@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { chownSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
-import { type RunningProcess, repositoryRoot, startProcess, temporaryDirectory } from "../kit/index.ts";
+import { type RunningProcess, repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
 
 export interface SshHosts extends AsyncDisposable {
@@ -40,7 +40,6 @@ export const hostUser = { name: "student", password: "tuple", id: 4711 } as cons
 /** The password in the form of crypt(3). */
 const passwordHash =
   "$6$stormlab$Z5qtzaLYB/H.69HT3l45Kt8/vri5pvkOexCahXghdhZUnfq/VZCHnQWnfj7qv7WhOSNKguvQCWtcM3PGxky4K/";
-const bootMs = 30_000;
 
 const sshdConfig = `HostKey /run/host-key
 PidFile none
@@ -85,12 +84,12 @@ export async function startSshHosts(
     const names = knowEachOther ? numbers.map((number) => `${net}.${number} node${number}\n`).join("") : "";
     const wall = startSwitch(net);
     running.push(wall);
-    await wall.line(/^ready$/, bootMs);
+    await wall.line(/^ready$/, timeouts.process);
     connectThisMachine(net, wall.pid);
     const boot = async (number: number): Promise<RunningProcess> => {
       const machine = startMachine(number, folder.join(`node${number}`), shared, init, setUp);
       running.push(machine);
-      await machine.line(/Server listening on 0\.0\.0\.0/, bootMs);
+      await machine.line(/Server listening on 0\.0\.0\.0/, timeouts.process);
       connectHost(net, number, machine.pid, wall.pid);
       return machine;
     };

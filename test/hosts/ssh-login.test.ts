@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, afterEach, before, beforeEach, describe, it } from "node:test";
 import { openSshHost, type SshHostOptions, setUpKeys } from "../../provision/index.ts";
 import { isStormLabError, must, realRuntime } from "../../src/base/index.ts";
-import { deadline, startProcess } from "../kit/index.ts";
+import { deadline, startProcess, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
@@ -125,7 +125,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     const localUser = { name: "me", home, agentSocket };
     {
       await using agent = startProcess("ssh-agent", ["-D", "-a", agentSocket]);
-      await agent.line(/SSH_AUTH_SOCK/, 10_000);
+      await agent.line(/SSH_AUTH_SOCK/, timeouts.reaction);
       execFileSync("ssh-add", ["-q", key], { env: { ...process.env, SSH_AUTH_SOCK: agentSocket }, stdio: "pipe" });
       await using host = await open({ localUser, identityFiles: ["none"] });
       assert.equal((await host.run(["true"])).code, 0);
@@ -151,7 +151,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
           signal: giveUp.signal,
           onLine: () => giveUp.abort(),
         });
-        await deadline(assert.rejects(running), 20_000, "the end of what was given up");
+        await deadline(assert.rejects(running), timeouts.response, "the end of what was given up");
         assert.equal((await host.run(["sh", "-c", "ps ax | grep -c '[s]leep 1000'"])).stdout, "0\n");
       } finally {
         node1.setShell("/bin/bash");

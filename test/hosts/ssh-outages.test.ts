@@ -1,11 +1,10 @@
 import { after, before, describe } from "node:test";
 import { must } from "../../src/base/index.ts";
+import { timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { outagesContract } from "./outages-contract.ts";
 import type { SshHostMachine, SshHosts } from "./ssh-hosts.ts";
 import { changeProgram, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
-
-const upMs = 180_000;
 
 describe("a word count on hosts over SSH that are not always there", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
@@ -13,7 +12,7 @@ describe("a word count on hosts over SSH that are not always there", { skip: hos
     lab = await startKnownHosts();
     await writeClusterFile(lab, "pace: classroom\n");
     await using up = startStormLab(lab, "up", "--yes");
-    await up.assertExit(0, upMs);
+    await up.assertExit(0, timeouts.largeCluster);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

@@ -4,12 +4,11 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { startAtHome } from "./at-home.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
-const patienceMs = 120_000;
 const home = `/home/${hostUser.name}/storm-lab`;
 const ids = ["zookeeper1", "nimbus1", "drpc1", "ui1", "zookeeper2", "supervisor1", "zookeeper3", "supervisor2"];
 
@@ -34,7 +33,7 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
 
   const run = async (words: readonly string[], code = 0): Promise<{ stdout: string; stderr: string }> => {
     await using command = startAtHome(lab.localHome, words);
-    await command.assertExit(code, patienceMs);
+    await command.assertExit(code, timeouts.cluster);
     return command;
   };
   const stormLab = (...words: string[]) => run([join(repositoryRoot, "dist", "storm-lab"), ...words]);

@@ -4,12 +4,11 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { eventually, outputOf } from "../kit/index.ts";
+import { eventually, outputOf, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 import { hostsHome, startKnownHosts, startStormLab } from "./steering.ts";
 
-const patienceMs = 180_000;
 const unit = "storm-lab-three.service";
 
 describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
@@ -22,7 +21,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
 
   it("has a unit on each", async () => {
     const text = await run("up", "--yes");
@@ -37,11 +36,11 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
     assert.match(await run("ps"), /^supervisor1 +node2 +host not reached /m);
     await node2.powerOn();
     const isBack = async () => /^supervisor1 +node2 +running /m.test(await run("ps")) || undefined;
-    await eventually(isBack, patienceMs, "the daemons of node2");
+    await eventually(isBack, timeouts.largeCluster, "the daemons of node2");
     // The unit is still activating when its last daemon has begun to run.
     const isActive = async () =>
       (await run("ssh", "node2", `systemctl is-active ${unit} || :`)) === "active\n" || undefined;
-    await eventually(isActive, patienceMs, "the unit of node2");
+    await eventually(isActive, timeouts.largeCluster, "the unit of node2");
     assert.match(await run("ssh", "node2", `systemctl status ${unit}`), /Active: active \(exited\).+ supervisor /s);
   });
 

@@ -5,12 +5,9 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type Host, openSshHost, type SshHostOptions } from "../../provision/index.ts";
 import { isStormLabError, must, realRuntime } from "../../src/base/index.ts";
-import { deadline } from "../kit/index.ts";
+import { deadline, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
-
-/** The maximum time until a dead connection is noticed, on a busy machine. */
-const noticedMs = 20_000;
 
 describe("trouble with a host over SSH", { skip: hostsSkipped }, () => {
   const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
@@ -34,7 +31,7 @@ describe("trouble with a host over SSH", { skip: hostsSkipped }, () => {
     });
 
   async function failure(code: string, work: Promise<unknown>): Promise<string> {
-    const error: unknown = await deadline(work, noticedMs, code).then(
+    const error: unknown = await deadline(work, timeouts.response, code).then(
       () => "nothing",
       (thrown: unknown) => thrown,
     );

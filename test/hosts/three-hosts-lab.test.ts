@@ -4,12 +4,11 @@ import { appendFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { type RunningProcess, repositoryRoot } from "../kit/index.ts";
+import { type RunningProcess, repositoryRoot, timeouts } from "../kit/index.ts";
 import { startAtHome } from "./at-home.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
-const stepMs = 150_000;
 const program = join(repositoryRoot, "dist", "storm-lab");
 
 describe("the lab of three machines", { skip: hostsSkipped }, () => {
@@ -32,19 +31,19 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   });
 
   it("leads by hand from bare machines to a word count", async () => {
-    await proof.line(/^→ write node1, node2 and node3 /, stepMs);
+    await proof.line(/^→ write node1, node2 and node3 /, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(join(lab.localHome, "hosts"), names);
-    await proof.line(/^✓ three-hosts found solution: /, stepMs);
+    await proof.line(/^✓ three-hosts found solution: /, timeouts.cluster);
   });
 
   it("does the same by one command, and loses a machine and has it again", async () => {
     const node3 = must(lab.hosts[2], "node3");
-    await proof.line(/^→ switch node3 off/, stepMs);
+    await proof.line(/^→ switch node3 off/, timeouts.cluster);
     await node3.powerOff();
-    await proof.line(/^→ switch node3 on/, stepMs);
+    await proof.line(/^→ switch node3 on/, timeouts.cluster);
     await node3.powerOn();
-    await proof.assertExit(0, stepMs);
+    await proof.assertExit(0, timeouts.cluster);
     assert.match(proof.stdout, /^26 stages came out as intended$/m);
   });
 });

@@ -5,13 +5,12 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { outputOf, repositoryRoot, startProcess } from "../kit/index.ts";
+import { outputOf, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 const enter = "\r";
-const patienceMs = 120_000;
 const program = join(repositoryRoot, "dist", "storm-lab");
 
 describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
@@ -31,7 +30,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
   const env = () => ({ HOME: home, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" });
   const namesOf = (disk: string) => join(disk, "..", "etc", "hosts");
   const stormLab = (...words: string[]): Promise<string> =>
-    outputOf(startProcess(program, words, { cwd: home, env: env() }), patienceMs);
+    outputOf(startProcess(program, words, { cwd: home, env: env() }), timeouts.cluster);
 
   it("shows their keys, brings them ours, lets them know each other, and writes a file that up takes", async () => {
     await using terminal = new TestTerminal([program, "init"], env(), { columns: 100, rows: 50 }, home);
@@ -79,7 +78,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     const ssh = join(home, ".ssh");
     const words = ["-F", join(ssh, "config"), "-i", join(ssh, "id_ed25519"), "-o", "StrictHostKeyChecking=no"];
     await using rules = startProcess("ssh", [...words, "node3", "/usr/sbin/iptables -S"]);
-    await rules.assertExit(0, patienceMs);
+    await rules.assertExit(0, timeouts.cluster);
     assert.doesNotMatch(rules.stdout, /storm-lab/);
   });
 

@@ -11,12 +11,12 @@ import {
   startStormLab,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 import { endingWorkers } from "./apache-workers.ts";
 import { useClassArchive } from "./shared-storm.ts";
 
 const host = "127.0.0.1";
-const stepMs = 120_000;
 const startsMax = 3;
 
 export class ApacheCluster implements AsyncDisposable {
@@ -55,7 +55,7 @@ export class ApacheCluster implements AsyncDisposable {
   /** Runs a command of storm-lab, which must end with this code. The command has an executable for the workers. */
   async run(words: readonly string[], exitCode = 0): Promise<RunningProcess> {
     await using child = this.command(words);
-    await child.assertExit(exitCode, stepMs);
+    await child.assertExit(exitCode, timeouts.cluster);
     return child;
   }
 
@@ -106,7 +106,7 @@ export class ApacheCluster implements AsyncDisposable {
       startProcess(program, args, { cwd: directory.path, env });
     const nimbus = this.#parts.use(start(storm.nimbus));
     this.#parts.use(endingWorkers(home));
-    await nimbus.line(/gained leadership/, stepMs);
+    await nimbus.line(/gained leadership/, timeouts.cluster);
     this.#parts.use(supervised(() => start(storm.supervisor)));
   }
 }

@@ -1,9 +1,7 @@
 /** Finds the workers that a supervisor of Apache Storm has started. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { eventually } from "../kit/index.ts";
-
-const endMs = 60_000;
+import { eventually, timeouts } from "../kit/index.ts";
 
 /** Returns the process ids that the supervisor has recorded for its workers. */
 export async function workerPids(home: string): Promise<number[]> {
@@ -29,7 +27,11 @@ export function endingWorkers(home: string): AsyncDisposable {
         } catch {
           // A component ends by itself when its worker has ended.
         }
-        await eventually(async () => !(await isWorkerOf(home, pid)) || undefined, endMs, `the end of worker ${pid}`);
+        await eventually(
+          async () => !(await isWorkerOf(home, pid)) || undefined,
+          timeouts.command,
+          `the end of worker ${pid}`,
+        );
       }
     },
   };

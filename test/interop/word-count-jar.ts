@@ -5,10 +5,9 @@ import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { apacheStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 import { mavenJars } from "../../scripts/interop/maven-jars.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
 
 const run = promisify(execFile);
-const stepMs = 60_000;
 
 /** Builds the jar in this folder, which must have neither the jar nor the classes. */
 export async function wordCountJar(folder: string): Promise<string> {
@@ -56,12 +55,14 @@ export async function compiled(
 ): Promise<string> {
   await mkdir(classes);
   const classPath = [await apacheStormJars(), ...libraries].map((jars) => join(jars, "*")).join(delimiter);
-  await run("javac", ["-nowarn", "--release", "11", "-d", classes, "-cp", classPath, ...sources], { timeout: stepMs });
+  await run("javac", ["-nowarn", "--release", "11", "-d", classes, "-cp", classPath, ...sources], {
+    timeout: timeouts.command,
+  });
   return classes;
 }
 
 export async function jarOf(jar: string, classes: string, files: readonly string[]): Promise<string> {
   const inClasses = files.flatMap((file) => ["-C", classes, file]);
-  await run("jar", ["--create", "--file", jar, ...inClasses], { timeout: stepMs });
+  await run("jar", ["--create", "--file", jar, ...inClasses], { timeout: timeouts.command });
   return jar;
 }

@@ -1,5 +1,5 @@
-/** The code that tests share. Every test file may import it, and nothing in src/ does. */
-export { SimulatedZooKeeper } from "../../src/simulate/index.ts";
+/** The code that tests share. It imports nothing of src/, because nearly every test process loads it. */
+export { assertEvery } from "./assert-every.ts";
 export { leaksAmong } from "./leaked-resources.ts";
 export { type ListeningSocket, listeningSockets } from "./listening-sockets.ts";
 export { freeBlock, freePort, freePorts, keepBlockOf } from "./ports.ts";
@@ -15,5 +15,5 @@ export {
 } from "./process.ts";
 export { type SeedChoice, seeds } from "./seeds.ts";
 export { type TemporaryDirectory, temporaryDirectory } from "./temporary.ts";
+export { timeoutFactor, timeouts } from "./timeouts.ts";
 export { type Counted, deadline, eventually, mustCall } from "./waiting.ts";
-export { wordCountThrift } from "./word-count-thrift.ts";

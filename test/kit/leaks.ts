@@ -2,23 +2,21 @@
  * Checks for leaks after the tests of a file. scripts/test.ts loads it before every test file. No timer, socket, child process, file watch
  * or worker thread may be left. A process with a leak is ended, so that the leak is a failure and never a hang.
  */
+
 import { AsyncResource } from "node:async_hooks";
 import { after } from "node:test";
 import { leaksAmong } from "./leaked-resources.ts";
+import { timeouts } from "./timeouts.ts";
 
 /** The number of turns for handles that the last test has closed in its final turn. */
 const graceTurns = 20;
 /** Time for the report to reach the runner. */
 const reportMs = 500;
-/** The time for the file's own `after` hooks, in case one of them hangs. */
-const ownHooksMs = 60_000;
-/** Some leaks are not in Node's list, such as a native addon's sockets, but they keep the process from ending. It gets this time to end. */
-const endingMs = 10_000;
 
 const file = new AsyncResource("leak check");
 
 after(() => {
-  endUnlessEnded(ownHooksMs, "its own hooks did not end");
+  endUnlessEnded(timeouts.command, "its own hooks did not end");
   // Hooks run in the order in which they were made. This one is made after the file's own hooks, which may close things.
   file.runInAsyncScope(() => after(checkLeaks));
 });
@@ -29,7 +27,7 @@ async function checkLeaks(): Promise<void> {
   }
   const leaks = leaksNow();
   if (leaks.length === 0) {
-    endUnlessEnded(endingMs, "something that Node does not list is left alive after the last test");
+    endUnlessEnded(timeouts.reaction, "something that Node does not list is left alive after the last test");
     return;
   }
   setTimeout(() => process.exit(1), reportMs).unref();

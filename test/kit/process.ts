@@ -1,9 +1,11 @@
 /** Runs real processes in tests: it starts one, waits for a line, kills it by its id, reads its output, and checks how it has ended. */
+
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { timeouts } from "./timeouts.ts";
 import { deadline } from "./waiting.ts";
 
 export interface ProcessOptions {
@@ -21,7 +23,6 @@ export interface Ended {
 
 /** The maximum output of one process. More is an error. */
 const outputLimit = 64 * 1024 * 1024;
-const killTimeoutMs = 60_000;
 
 export const repositoryRoot = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 
@@ -114,7 +115,7 @@ export class RunningProcess implements AsyncDisposable {
 
   async kill(): Promise<Ended> {
     this.#child.kill("SIGKILL");
-    return deadline(this.ended, killTimeoutMs, `the killed ${this.#title}`);
+    return deadline(this.ended, timeouts.response, `the killed ${this.#title}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -144,7 +144,7 @@ describe("documents", () => {
     const unknown = textFiles
       .filter(({ path }) => path.endsWith(".md") || path.startsWith("src/") || path.startsWith("bin/"))
       .flatMap(({ path, text }) =>
-        [...text.matchAll(/npm run (?:-s )?([a-z][a-z0-9]*)/g)].flatMap(([, name = ""]) =>
+        [...text.matchAll(/npm run (?:-s )?([a-z][a-z0-9]*(?::[a-z]+)?)/g)].flatMap(([, name = ""]) =>
           name in scripts ? [] : [`${path}: ${name}`],
         ),
       );

@@ -8,9 +8,10 @@ import { languageRules } from "./rules/language.ts";
 import { nameRules } from "./rules/names.ts";
 import { outsideWorldRules } from "./rules/outside-world.ts";
 import { sizeRules } from "./rules/size.ts";
+import { testRules } from "./rules/tests.ts";
 import { wordRules } from "./rules/words.ts";
 
-const codeRules = [...doorRules, ...sizeRules, ...outsideWorldRules, ...languageRules, ...nameRules];
+const codeRules = [...doorRules, ...sizeRules, ...outsideWorldRules, ...languageRules, ...nameRules, ...testRules];
 
 describe("every file of code", () => {
   holds(codeRules, codeFiles);

@@ -1,8 +1,8 @@
 /** Tests the board of a class in a real terminal: a student joins, the server dies, a message is sent, and the terminal is restored. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { clusterHome, commandMs } from "../e2e/cluster-processes.ts";
-import { eventually, freePort, startStormLab, stormLabWords } from "../kit/index.ts";
+import { clusterHome } from "../e2e/cluster-processes.ts";
+import { eventually, freePort, startStormLab, stormLabWords, timeouts } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 describe("the board of a class", { skip: tuiSkipped }, () => {
@@ -10,14 +10,14 @@ describe("the board of a class", { skip: tuiSkipped }, () => {
     await using lab = await clusterHome();
     const serve = ["class", "serve", "--address", "127.0.0.1", "--port", String(await freePort()), "-o", "json"];
     await using server = lab.start(serve);
-    const [, word = ""] = await server.line(/"class-open","word":"([^"]+)"/, commandMs);
+    const [, word = ""] = await server.line(/"class-open","word":"([^"]+)"/, timeouts.command);
     const words = [...stormLabWords(), "class", "board"];
     await using terminal = new TestTerminal(words, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
     await terminal.until(new RegExp(`Nobody has joined yet: storm-lab class join ${word}`));
     const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_LANG: "en" };
     const types = async (...typed: string[]): Promise<string> => {
       await using command = startStormLab(typed, { env, cwd: lab.directory.path });
-      await command.assertExit(0, commandMs);
+      await command.assertExit(0, timeouts.command);
       return command.stderr;
     };
     await types("class", "join", word, "--name", "Anna");
@@ -27,11 +27,11 @@ describe("the board of a class", { skip: tuiSkipped }, () => {
       await types("lab", "show");
       return /▸ Anna +◐ +·/.test(terminal.text) || undefined;
     };
-    await eventually(isSeen, commandMs, "Anna's first step on the board");
+    await eventually(isSeen, timeouts.command, "Anna's first step on the board");
     terminal.type("b\rOpen port 6700\r");
     await terminal.until(/Sent to everyone/);
     const isHeard = async () => /Your teacher: Open port 6700/.test(await types("lab", "show")) || undefined;
-    await eventually(isHeard, commandMs, "the teacher's message");
+    await eventually(isHeard, timeouts.command, "the teacher's message");
     await server.kill();
     await terminal.until(/class serve does not run/);
     terminal.type("q");

@@ -6,12 +6,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { type ClusterHome, clusterHome } from "../e2e/cluster-processes.ts";
-import { eventually, repositoryRoot } from "../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
 
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
-const goneMs = 30_000;
 
 async function withSteady(): Promise<ClusterHome> {
   const lab = await clusterHome();
@@ -92,12 +91,16 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     const all = killed.processes();
     process.kill(killed.pid, "SIGKILL");
     await killed.exit();
-    await eventually(() => (all.some(isAlive) ? undefined : true), goneMs, "the dashboard's processes to be gone");
+    await eventually(
+      () => (all.some(isAlive) ? undefined : true),
+      timeouts.process,
+      "the dashboard's processes to be gone",
+    );
     assert.match(await lab.run(["dashboard", "-o", "json"], 2), /the dashboard has no json form/);
     await using plain = lab.start(["dashboard"]);
-    await plain.line(/ZooKeeper/, goneMs);
+    await plain.line(/ZooKeeper/, timeouts.process);
     plain.signal("SIGTERM");
-    await plain.assertExit(143, goneMs);
+    await plain.assertExit(143, timeouts.process);
     assert.ok(!plain.stdout.includes("\u001b"), "no sequences where there is no terminal");
   });
 

@@ -3,13 +3,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { spawn } from "@lydell/node-pty";
 import type { Terminal as HeadlessTerminal } from "@xterm/headless";
-import { eventually } from "../kit/index.ts";
+import { eventually, timeouts } from "../kit/index.ts";
 
 /** False: these tests run. Otherwise the reason why they do not. */
 export const tuiSkipped: string | false =
   process.env.STORM_LAB_TUI === "1" ? false : "needs a pty: npm run tui, or set STORM_LAB_TUI=1";
 
-const seenMs = 180_000;
 const { Terminal } = createRequire(import.meta.url)("@xterm/headless") as { Terminal: typeof HeadlessTerminal };
 
 export class TestTerminal implements AsyncDisposable {
@@ -104,7 +103,7 @@ export class TestTerminal implements AsyncDisposable {
   }
 
   async until(pattern: RegExp): Promise<void> {
-    await eventually(() => (pattern.test(this.text) ? true : undefined), seenMs, `${pattern}`).catch(
+    await eventually(() => (pattern.test(this.text) ? true : undefined), timeouts.cluster, `${pattern}`).catch(
       (error: unknown) => {
         throw new Error(`${(error as Error).message} on\n${this.text}`);
       },
@@ -112,7 +111,7 @@ export class TestTerminal implements AsyncDisposable {
   }
 
   async exit(): Promise<number> {
-    return eventually(() => this.#exitCode ?? undefined, seenMs, "the end of the program");
+    return eventually(() => this.#exitCode ?? undefined, timeouts.cluster, "the end of the program");
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

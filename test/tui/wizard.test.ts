@@ -11,6 +11,7 @@ import {
   stormLabWords,
   type TemporaryDirectory,
   temporaryDirectory,
+  timeouts,
 } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
@@ -18,7 +19,6 @@ const enter = "\r";
 const esc = "\u001b";
 const ctrlC = "\u0003";
 const down = `${esc}[B`;
-const endMs = 120_000;
 const ownBlock = await freeBlock();
 /** With this flag, the wizard does not ask where the cluster runs. */
 const here = ["--target", "processes"];
@@ -40,7 +40,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(existsSync(directory.join("home/clusters/classroom/start-all.sh")), true);
     const shown = [...terminal.text.matchAll(/the same as {2}(storm-lab init --yes.*)\n/g)].at(-1)?.[1] ?? "";
     await using printed = startStormLab([...shown.split(" ").slice(1), "--print"], { env: env(directory) });
-    await printed.assertExit(0, endMs);
+    await printed.assertExit(0, timeouts.cluster);
     assert.equal(printed.stdout, file);
   });
 
@@ -110,7 +110,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     const server = createServer();
     const listening = Promise.withResolvers<void>();
     server.listen(ownBlock + 1, "127.0.0.1", listening.resolve);
-    await deadline(listening.promise, endMs, "the port to be taken");
+    await deadline(listening.promise, timeouts.cluster, "the port to be taken");
     try {
       await using terminal = wizard(directory, [...here, "--name", "mine", "--pace", "storm", "--ascii", "--no-color"]);
       await terminal.until(/How large/);
@@ -186,7 +186,7 @@ describe("npm start on a terminal", { skip: tuiSkipped }, () => {
       await assertTaken(directory, Number(nimbus) - nimbusInBlock, "the cluster quickstart");
     } finally {
       await using down = startStormLab(["down", "--yes"], { env: env(directory) });
-      await down.assertExit(0, endMs);
+      await down.assertExit(0, timeouts.cluster);
     }
   });
 });

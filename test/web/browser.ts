@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
-import { repositoryRoot } from "../kit/index.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
 
 export type { Page };
 
@@ -38,7 +38,7 @@ export class TestBrowser implements AsyncDisposable {
       ...options,
     });
     const page = await context.newPage();
-    page.setDefaultTimeout(120_000);
+    page.setDefaultTimeout(timeouts.command);
     page.on("pageerror", (error) => this.complaints.push(error.message));
     page.on("console", (message) => {
       // Chromium reports each answer with an error status, also an expected one.

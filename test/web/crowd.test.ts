@@ -6,18 +6,16 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { type RunningProcess, repositoryRoot, startProcess } from "../kit/index.ts";
+import { type RunningProcess, repositoryRoot, startProcess, timeoutFactor, timeouts } from "../kit/index.ts";
 import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
 import { memoryOf, watchFrames } from "./cost.ts";
 
 const supervisors = 200;
 const topologies = 100;
 const workersEach = 2;
-const upMs = 400_000;
 const rounds = Number(process.env.STORM_LAB_CROWD_ROUNDS ?? 1);
 const frameMsMax =
   process.env.STORM_LAB_CROWD_FRAME_MS === undefined ? null : Number(process.env.STORM_LAB_CROWD_FRAME_MS);
-const refreshMs = 2000;
 const memoryMbMax = 200;
 /** The limit for the view of the cluster. A node's card has some 20 elements, and a topology's row has 17. */
 const elementsMax = 10_000;
@@ -45,7 +43,7 @@ async function untilAsked(page: Page, path: string, times: number): Promise<void
 describe("the page before a crowd", { skip: webSkipped }, () => {
   it("shows 200 supervisors and 100 topologies, and is asked for no more than a small cluster's", async (t) => {
     await using crowd = startCrowd();
-    const [url = ""] = await crowd.line(/http:\S+/, upMs);
+    const [url = ""] = await crowd.line(/http:\S+/, timeouts.largeCluster);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     const frames = await watchFrames(page);
@@ -108,8 +106,6 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
 
 async function asksLittle(page: Page): Promise<void> {
   const asked = countRequests(page);
-  const nowMs = () => page.evaluate<number>("performance.now()");
-  const startMs = await nowMs();
   await untilAsked(page, "/supervisor/summary", 3);
   assert.deepEqual([...asked.keys()].sort(), [
     "/api/v1/cluster/summary",
@@ -119,9 +115,8 @@ async function asksLittle(page: Page): Promise<void> {
     "/api/v1/topology/summary",
   ]);
   const most = Math.max(...asked.values());
-  // A quick answer is asked for more often than a slow one, but never more than once in each refresh.
-  const refreshes = Math.max(3, Math.floor(((await nowMs()) - startMs) / refreshMs));
-  assert.ok(most <= refreshes + 2, `${most} times the same in ${refreshes} refreshes`);
+  // While the page waits for a slow response, it goes on to refresh the quick ones.
+  assert.ok(most <= 5 * timeoutFactor, `${most} times the same in three refreshes`);
 }
 
 async function scrolls(page: Page): Promise<void> {

@@ -5,12 +5,11 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
 import { repeat } from "../../src/simulate/index.ts";
-import { repositoryRoot, startStormLab, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
+import { repositoryRoot, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { seeds } from "../kit/seeds.ts";
 import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
 import { watchFrames } from "./cost.ts";
 
-const commandMs = 180_000;
 /** Every run has ended at this virtual time. */
 const end = "ms=7200000";
 
@@ -19,7 +18,7 @@ const timeline = (page: Page) => page.locator(".timeline div").allTextContents()
 
 /** Returns what `simulate --save` writes for the run that has ended on the page. */
 async function savedBy(page: Page): Promise<string> {
-  await page.getByText("promises held").waitFor({ timeout: commandMs });
+  await page.getByText("promises held").waitFor({ timeout: timeouts.largeCluster });
   return `${[await page.locator("code").textContent(), ...(await timeline(page))].join("\n")}\n`;
 }
 
@@ -27,7 +26,7 @@ describe("the playground", { skip: webSkipped }, () => {
   let [folder, browser, url] = [null as unknown as TemporaryDirectory, null as unknown as TestBrowser, ""];
   const run = async (args: readonly string[], exitCode = 0) => {
     await using child = startStormLab(args, { cwd: folder.path });
-    await child.assertExit(exitCode, commandMs);
+    await child.assertExit(exitCode, timeouts.largeCluster);
     return child.stdout;
   };
 

@@ -7,12 +7,11 @@ import thrift from "thrift";
 import { realRuntime } from "../../../src/base/index.ts";
 import { connectThrift, serveThrift } from "../../../src/rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException, isApplicationError } from "../../../src/wire/thrift/index.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import { framedBinary, TheirDrpcClient, TheirDrpcException, TheirDrpcProcessor } from "./npm-thrift-drpc.ts";
 
 const runtime = realRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
 const host = "127.0.0.1";
-const stepMs = 20_000;
 const texts = ["", "plain", "größe 字 😀 \u0000 end", "x".repeat(25), "long ".repeat(100_000), "字".repeat(100_000)];
 
 describe("Apache Thrift's client for Node on our server", () => {
@@ -37,18 +36,18 @@ describe("Apache Thrift's client for Node on our server", () => {
       await work(thrift.createClient(TheirDrpcClient, connection));
     } finally {
       connection.end();
-      await deadline(closed, stepMs, "the end of their connection");
+      await deadline(closed, timeouts.response, "the end of their connection");
     }
   }
 
   it("gets answers, one after the other and many at once", async () => {
     await withTheirClient(async (client) => {
       for (const text of texts)
-        assert.equal(await deadline(client.call("execute", "f", text), stepMs, "an answer"), text);
+        assert.equal(await deadline(client.call("execute", "f", text), timeouts.response, "an answer"), text);
       const many = Array.from({ length: 500 }, (_, index) =>
         client.call("execute", index % 3 === 0 ? "turn" : "f", `${index}`),
       );
-      const answers = await deadline(Promise.all(many), stepMs, "500 answers");
+      const answers = await deadline(Promise.all(many), timeouts.response, "500 answers");
       assert.deepEqual(
         answers,
         many.map((_, index) => `${index}`),
@@ -68,7 +67,7 @@ describe("Apache Thrift's client for Node on our server", () => {
         type: 6,
       });
       await assert.rejects(client.call("noSuchMethod", "f", ""), { message: /noSuchMethod/, type: 1 });
-      assert.equal(await deadline(client.call("execute", "f", "on"), stepMs, "it goes on"), "on");
+      assert.equal(await deadline(client.call("execute", "f", "on"), timeouts.response, "it goes on"), "on");
     });
   });
 });
@@ -88,7 +87,7 @@ describe("our client on Apache Thrift's server for Node", () => {
     server.listen(0, host);
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
-    const client = await connectThrift({ runtime, host, port, service: DistributedRPC, timeoutMs: stepMs });
+    const client = await connectThrift({ runtime, host, port, service: DistributedRPC, timeoutMs: timeouts.response });
     try {
       const { execute } = client.calls;
       for (const funcArgs of texts) assert.equal(await execute({ functionName: "f", funcArgs }), funcArgs);

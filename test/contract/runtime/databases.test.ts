@@ -1,12 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { redisServer, SimulatedWorld } from "../../../src/base/index.ts";
+import { timeouts } from "../../kit/index.ts";
 import { codeOf, text } from "./conversation.ts";
 import { type DatabaseSide, databasesSuite } from "./databases-suite.ts";
 import { bothSides, realSide } from "./sides.ts";
-
-/** The limit holds for real and for virtual time. */
-const bodyTimeoutMs = 60_000;
 
 const realSqlite: DatabaseSide = {
   name: "SQLite",
@@ -23,7 +21,10 @@ function simulated(name: string, address: string, seed: number): DatabaseSide {
       const world = new SimulatedWorld({ seed });
       world.start({ host: "db", program: redisServer });
       const [runtime, peer] = [world.start({ host: "a" }).runtime, world.start({ host: "a" }).runtime];
-      await world.finish(body({ runtime, peer, address }), { what: "the end of the body", deadlineMs: bodyTimeoutMs });
+      await world.finish(body({ runtime, peer, address }), {
+        what: "the end of the body",
+        deadlineMs: timeouts.command,
+      });
     },
   };
 }

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { assertEvery } from "../../kit/index.ts";
 import { codeOf, text } from "./conversation.ts";
 import { bothSides } from "./sides.ts";
 
@@ -76,7 +77,7 @@ for (const side of bothSides) {
         const bytes = await fs.readFile(`${directory}/a`);
         assert.equal(bytes.length, 12_000);
         assert.equal(bytes[4099], 9);
-        assert.ok(bytes.subarray(4100).every((byte) => byte === 0));
+        assertEvery(bytes.subarray(4100), (byte) => byte === 0);
         await handle.close();
       }));
 

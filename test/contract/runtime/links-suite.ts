@@ -1,7 +1,9 @@
 /** The contract of message links. It runs here for the simulated ones, and for ZeroMQ's in the tests of the transport room. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { PullLink, PushLink, Runtime } from "../../../src/base/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { codeOf, pause, text } from "./conversation.ts";
 import type { Place, Side } from "./sides.ts";
 
@@ -116,7 +118,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await inbox.count(drained);
         await sending;
         await inbox.count(total);
-        assert.ok(inbox.lengths.every((length) => length === frame.length));
+        assertEvery(inbox.lengths, (length) => length === frame.length);
         await Promise.all([push.close(), pull.close()]);
       }));
 

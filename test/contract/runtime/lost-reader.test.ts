@@ -4,9 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { it } from "node:test";
-import { deadline, repositoryRoot } from "../../kit/index.ts";
-
-const timeoutMs = 20_000;
+import { deadline, repositoryRoot, timeouts } from "../../kit/index.ts";
 
 it("a process goes on when nobody reads its log any more", async () => {
   const child = join(repositoryRoot, "test", "contract", "runtime", "child.ts");
@@ -14,9 +12,9 @@ it("a process goes on when nobody reads its log any more", async () => {
     stdio: ["ignore", "ignore", "pipe"],
   });
   try {
-    await deadline(once(chatter.stderr, "data"), timeoutMs, "the first word");
+    await deadline(once(chatter.stderr, "data"), timeouts.response, "the first word");
     chatter.stderr.destroy();
-    assert.deepEqual(await deadline(once(chatter, "exit"), timeoutMs, "the end of the chatter"), [0, null]);
+    assert.deepEqual(await deadline(once(chatter, "exit"), timeouts.response, "the end of the chatter"), [0, null]);
   } finally {
     chatter.kill("SIGKILL");
   }

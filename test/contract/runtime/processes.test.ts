@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Child, Runtime, SpawnOptions } from "../../../src/base/index.ts";
-import { eventually } from "../../kit/index.ts";
+import { assertEvery, eventually, timeouts } from "../../kit/index.ts";
 import { codeOf, pause } from "./conversation.ts";
 import { bothSides } from "./sides.ts";
 
@@ -101,7 +101,11 @@ for (const side of bothSides) {
         for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.cpuMs(nobody), null);
         if (before === null) return;
         const taken = () => (processes.cpuMs(processes.pid) ?? 0) > before;
-        await eventually(() => (compute() > 0 && taken() ? true : undefined), 20_000, "processor time to be told");
+        await eventually(
+          () => (compute() > 0 && taken() ? true : undefined),
+          timeouts.response,
+          "processor time to be told",
+        );
       }));
 
     it("tells what memory a process holds, where the system tells it", () =>
@@ -187,7 +191,7 @@ for (const side of bothSides) {
         assert.deepEqual(await child.exited, { code: 5, signal: null });
         const whole = Buffer.concat(heard);
         assert.equal(whole.length, blocks * block.length);
-        assert.ok(whole.every((byte, index) => byte === (index % block.length) % 251));
+        assertEvery(whole, (byte, index) => byte === (index % block.length) % 251);
         assert.deepEqual(errors, ["stderr enough"]);
       }));
 

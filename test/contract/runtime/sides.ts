@@ -10,7 +10,7 @@ import {
   realRuntime,
   SimulatedWorld,
 } from "../../../src/base/index.ts";
-import { deadline, temporaryDirectory } from "../../kit/index.ts";
+import { deadline, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { childProgram } from "./child-program.ts";
 
 export interface Place {
@@ -28,8 +28,6 @@ export interface Side {
   /** Runs the body to its end. It fails if that takes too long. */
   run(body: (place: Place) => Promise<void>): Promise<void>;
 }
-
-const bodyTimeoutMs = 120_000;
 
 /** `seed` decides what the network and the disk do within their rules. */
 export function simulatedSide(seed: number): Side {
@@ -61,7 +59,7 @@ export function realSide(options: { readonly name?: string; readonly links?: Lin
         ...(options.links === undefined ? {} : { links: options.links }),
       });
       const place = { runtime, peer: runtime, host: "127.0.0.1", directory: directory.path };
-      await deadline(body(place), bodyTimeoutMs, "the end of the test's body");
+      await deadline(body(place), timeouts.command, "the end of the test's body");
     },
   };
 }

@@ -1,15 +1,14 @@
 import { realRuntime, SimulatedWorld } from "../../../src/base/index.ts";
-import { deadline, eventually } from "../../kit/index.ts";
+import { deadline, eventually, timeouts } from "../../kit/index.ts";
 import { inVirtualTime, ringStage } from "./stage.ts";
 import { transportContract } from "./transport-suite.ts";
 
-const timeoutMs = 20_000;
 const runtime = realRuntime({ name: "transport-contract", self: { command: [] } });
 
 transportContract("rings in shared memory", () => ({
   ...ringStage(() => runtime),
-  finish: (promise, what) => deadline(promise, timeoutMs, what),
-  until: async (condition, what) => void (await eventually(() => condition() || undefined, timeoutMs, what)),
+  finish: (promise, what) => deadline(promise, timeouts.response, what),
+  until: async (condition, what) => void (await eventually(() => condition() || undefined, timeouts.response, what)),
   close: () => Promise.resolve(),
 }));
 

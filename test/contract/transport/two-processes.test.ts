@@ -5,10 +5,17 @@ import { test } from "node:test";
 import { realRuntime } from "../../../src/base/index.ts";
 import { defaultMarks, type Endpoint, frameTransport, zeromqLinks } from "../../../src/transport/index.ts";
 import { addressed } from "../../kit/addressed-tuple.ts";
-import { deadline, eventually, freePort, type RunningProcess, startProcess } from "../../kit/index.ts";
+import {
+  assertEvery,
+  deadline,
+  eventually,
+  freePort,
+  type RunningProcess,
+  startProcess,
+  timeouts,
+} from "../../kit/index.ts";
 import { Recorder } from "./stage.ts";
 
-const timeoutMs = 30_000;
 const program = join(import.meta.dirname, "worker-process.ts");
 const runtime = realRuntime({ name: "test", self: { command: [] }, links: zeromqLinks() });
 const text = "some words to carry, some fifty bytes as in the book";
@@ -42,7 +49,7 @@ async function pourUntilCongested(endpoint: Endpoint, from: number): Promise<num
       next = pour(endpoint, next, 1e6);
       return endpoint.congested(2) ? true : undefined;
     },
-    timeoutMs,
+    timeouts.process,
     "the sender to be stopped",
   );
   return next;
@@ -55,7 +62,7 @@ async function pourThrough(endpoint: Endpoint, from: number, count: number): Pro
       next = pour(endpoint, next, Math.min(5_000, from + count - next));
       return next === from + count ? true : undefined;
     },
-    timeoutMs,
+    timeouts.process,
     "the rest to be sent",
   );
   endpoint.send(2, addressed(1, 1, 0, 0, 0, 0, 0, null, ["end"]));
@@ -63,7 +70,7 @@ async function pourThrough(endpoint: Endpoint, from: number, count: number): Pro
 }
 
 async function report(worker: RunningProcess): Promise<unknown> {
-  const [line] = await worker.line(/^\{.*\}$/, timeoutMs);
+  const [line] = await worker.line(/^\{.*\}$/, timeouts.process);
   return JSON.parse(line);
 }
 
@@ -73,9 +80,9 @@ test("what a process sent before it ended arrives, in order", async () => {
   const endpoint = await transport.open(seen);
   const count = 100_000;
   await using sender = startWorker("send", endpoint.address, String(count));
-  await sender.assertExit(0, timeoutMs);
-  await eventually(() => (seen.tuples.length === count + 1 ? true : undefined), timeoutMs, "all tuples");
-  assert.ok(seen.tuples.every((tuple, index) => tuple[5][0] === (index === count ? "end" : index)));
+  await sender.assertExit(0, timeouts.process);
+  await eventually(() => (seen.tuples.length === count + 1 ? true : undefined), timeouts.process, "all tuples");
+  assertEvery(seen.tuples, (tuple, index) => tuple[5][0] === (index === count ? "end" : index));
   assert.deepEqual([seen.losses, seen.problems], [[], []]);
   await endpoint.close(0);
 });
@@ -87,13 +94,13 @@ test("a receiver that is killed and started again receives again, in order, and 
   {
     await using first = startWorker("receive", address);
     next = pour(endpoint, next, 10_000);
-    await first.line(/^first 0$/, timeoutMs);
+    await first.line(/^first 0$/, timeouts.process);
     assert.deepEqual(await first.kill(), { code: null, signal: "SIGKILL" });
   }
   next = await pourUntilCongested(endpoint, next);
   assert.ok(endpoint.stats().bytesWaiting < defaultMarks.highMarkBytes + 1024);
   await using second = startWorker("receive", address);
-  const [, first = ""] = await second.line(/^first (\d+)$/, timeoutMs);
+  const [, first = ""] = await second.line(/^first (\d+)$/, timeouts.process);
   await pourThrough(endpoint, next, 20_000);
   const total = next + 20_000;
   // No tuple is missing after the first one that has arrived. The lost ones were on their way to the killed process.
@@ -112,12 +119,12 @@ test("a receiver that stands still stops its sender, and nothing is lost", async
   const address = `tcp://127.0.0.1:${await freePort()}`;
   const { endpoint, seen } = await openSender(address);
   await using receiver = startWorker("receive", address);
-  await receiver.line(/^ready$/, timeoutMs);
+  await receiver.line(/^ready$/, timeouts.process);
   receiver.signal("SIGSTOP");
   const next = await pourUntilCongested(endpoint, 0);
   assert.ok(endpoint.stats().bytesWaiting < defaultMarks.highMarkBytes + 1024);
   receiver.signal("SIGCONT");
-  await eventually(() => (endpoint.congested(2) ? undefined : true), timeoutMs, "the sender to go on");
+  await eventually(() => (endpoint.congested(2) ? undefined : true), timeouts.process, "the sender to go on");
   await pourThrough(endpoint, next, 5_000);
   assert.deepEqual(await report(receiver), {
     received: next + 5_000,
@@ -139,7 +146,11 @@ test("anything else that talks to a worker's port is refused and reported, and t
   const transport = frameTransport(runtime, { worker: 2, topologyId: "word-count-1", listen: "tcp://127.0.0.1:0" });
   const endpoint = await transport.open(seen);
   const stranger = links.push(endpoint.address);
-  await deadline(stranger.send(Buffer.from("GET / HTTP/1.1\r\n\r\n".repeat(4))), timeoutMs, "the stranger's message");
+  await deadline(
+    stranger.send(Buffer.from("GET / HTTP/1.1\r\n\r\n".repeat(4))),
+    timeouts.process,
+    "the stranger's message",
+  );
   const foreign = await frameTransport(runtime, {
     worker: 1,
     topologyId: "another-2",
@@ -154,7 +165,7 @@ test("anything else that talks to a worker's port is refused and reported, and t
   // The stranger's message, the foreign greeting and the foreign tuples.
   await eventually(
     () => (endpoint.stats().framesRefused === 3 && seen.tuples.length === 1 ? true : undefined),
-    timeoutMs,
+    timeouts.process,
     "three refusals and one tuple",
   );
   assert.deepEqual(new Set(seen.problems.map((problem) => problem.code)).has("SL-TRANSPORT-FOREIGN"), true);

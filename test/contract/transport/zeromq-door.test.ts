@@ -4,9 +4,8 @@ import { describe, it } from "node:test";
 import { realRuntime } from "../../../src/base/index.ts";
 import { zeromqLinks } from "../../../src/transport/index.ts";
 import { Dealer } from "../../../src/transport/zeromq/library.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 
-const timeoutMs = 20_000;
 const maxBytes = 1000;
 
 describe("a port of ZeroMQ that is open to the network", () => {
@@ -22,11 +21,11 @@ describe("a port of ZeroMQ that is open to the network", () => {
     stranger.connect(address);
     await stranger.send(["", ...Array.from({ length: 5 }, () => Buffer.alloc(500))]);
     assert.match(
-      await deadline(told.promise, timeoutMs, "the log line"),
+      await deadline(told.promise, timeouts.response, "the log line"),
       /closing the connection of 127\.0\.0\.1:\d+: it sends a message of more than 2024 bytes/,
     );
     const student = runtime.links.request(address, maxBytes);
-    const answer = await student.ask(Buffer.from("who am I?"), timeoutMs);
+    const answer = await student.ask(Buffer.from("who am I?"), timeouts.response);
     assert.equal(Buffer.from(answer ?? []).toString(), "127.0.0.1");
     stranger.close();
     await Promise.all([student.close(), reply.close()]);

@@ -6,10 +6,9 @@ import { test } from "node:test";
 import { NetError, realRuntime } from "../../../src/base/index.ts";
 import { frameTransport, zeromqLinks } from "../../../src/transport/index.ts";
 import { addressed } from "../../kit/addressed-tuple.ts";
-import { eventually, temporaryDirectory } from "../../kit/index.ts";
+import { eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { Recorder } from "./stage.ts";
 
-const timeoutMs = 20_000;
 const runtime = realRuntime({ name: "test", self: { command: [] }, links: zeromqLinks() });
 
 test("an address that is none is a problem of the endpoint, once, and the endpoint still closes", async () => {
@@ -21,7 +20,7 @@ test("an address that is none is a problem of the endpoint, once, and the endpoi
     endpoint.send(2, addressed(1, 1, 0, 0, 0, 0, 0, null, [i]));
     endpoint.flush();
   }
-  await eventually(() => (seen.problems.length > 0 ? true : undefined), timeoutMs, "the problem");
+  await eventually(() => (seen.problems.length > 0 ? true : undefined), timeouts.response, "the problem");
   await endpoint.close(50);
   assert.deepEqual(
     seen.problems.map(({ code }) => code),

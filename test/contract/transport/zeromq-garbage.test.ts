@@ -2,19 +2,22 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Runtime, realRuntime } from "../../../src/base/index.ts";
 import { zeromqLinks } from "../../../src/transport/index.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 
 const runtime = realRuntime({ name: "garbage", self: { command: [] }, links: zeromqLinks() });
-const timeoutMs = 20_000;
 const shouts = 20;
 
 /** Connects to the port and sends bytes that are not ZeroMQ's protocol. */
 async function shoutAt({ net, random }: Runtime, address: string): Promise<void> {
-  const socket = await net.connect({ host: "127.0.0.1", port: Number(address.split(":").at(-1)), timeoutMs });
+  const socket = await net.connect({
+    host: "127.0.0.1",
+    port: Number(address.split(":").at(-1)),
+    timeoutMs: timeouts.response,
+  });
   const closed = new Promise<void>((resolve) => socket.handle({ data: () => {}, close: () => resolve() }));
   socket.write(random.bytes(1 + random.below(100_000)));
   socket.end();
-  await deadline(closed, timeoutMs, "the rude connection to be closed");
+  await deadline(closed, timeouts.response, "the rude connection to be closed");
 }
 
 describe("links over ZeroMQ that are sent garbage", () => {
@@ -27,7 +30,7 @@ describe("links over ZeroMQ that are sent garbage", () => {
     for (let shout = 0; shout < shouts; shout++) await shoutAt(runtime, pull.address);
     const push = runtime.links.push(pull.address);
     await push.send(new Uint8Array([7]));
-    await deadline(came, timeoutMs, "the frame");
+    await deadline(came, timeouts.response, "the frame");
     await Promise.all([push.close(), pull.close()]);
   });
 
@@ -35,7 +38,7 @@ describe("links over ZeroMQ that are sent garbage", () => {
     const reply = await runtime.links.reply("tcp://127.0.0.1:0", async (question) => question, 1000);
     for (let shout = 0; shout < shouts; shout++) await shoutAt(runtime, reply.address);
     const request = runtime.links.request(reply.address, 1000);
-    const answer = await request.ask(new Uint8Array([7]), timeoutMs);
+    const answer = await request.ask(new Uint8Array([7]), timeouts.response);
     assert.deepEqual([...(answer ?? [])], [7]);
     await Promise.all([request.close(), reply.close()]);
   });

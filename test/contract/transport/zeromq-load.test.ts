@@ -2,9 +2,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { repositoryRoot, startProcess } from "../../kit/index.ts";
+import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 
-const timeoutMs = 20_000;
 const transport = join(repositoryRoot, "src", "transport", "index.ts");
 
 /** Starts a process that cannot load the package. */
@@ -26,7 +25,7 @@ function startWithout(code: string) {
 
 test("a process that makes no link does without the package", async () => {
   await using child = startWithout(`zeromqLinks(); console.log("fine");`);
-  await child.assertExit(0, timeoutMs);
+  await child.assertExit(0, timeouts.response);
   assert.equal(child.stdout, "fine\n");
 });
 
@@ -38,7 +37,7 @@ test("without the package both ends of a link say what is wrong and what to do",
     const link = links.push("tcp://127.0.0.1:1");
     await link.send(new Uint8Array(1)).catch(say);
     await link.close();`);
-  await child.assertExit(0, timeoutMs);
+  await child.assertExit(0, timeouts.response);
   const lines = child.stdout.trim().split("\n");
   assert.equal(lines.length, 2);
   for (const line of lines) {

@@ -2,10 +2,9 @@
 import { join } from "node:path";
 import { realRuntime } from "../../../src/base/index.ts";
 import { frameTransport, zeromqLinks } from "../../../src/transport/index.ts";
-import { deadline, eventually, freePorts, temporaryDirectory } from "../../kit/index.ts";
+import { deadline, eventually, freePorts, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { marksOf, type Stage, type WorkerPlace } from "./stage.ts";
 
-const timeoutMs = 20_000;
 /** There are three workers, each with a first and another address. */
 const places = 6;
 
@@ -27,9 +26,9 @@ function zeromqStage(addresses: readonly string[], close: () => Promise<void>): 
         listen: addressOf(worker, place),
         ...marksOf(place),
       }),
-    finish: (promise, what) => deadline(promise, timeoutMs, what),
+    finish: (promise, what) => deadline(promise, timeouts.response, what),
     until: async (condition, what) => {
-      await eventually(() => (condition() ? true : undefined), timeoutMs, what);
+      await eventually(() => (condition() ? true : undefined), timeouts.response, what);
     },
     close,
   };

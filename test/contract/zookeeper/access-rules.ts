@@ -1,8 +1,7 @@
 /** The rules for ACLs and authentication. */
 import assert from "node:assert/strict";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import type { Rule } from "./contract.ts";
-import { stepMs } from "./world.ts";
 
 const anyone = { scheme: "world", id: "anyone" } as const;
 /** base64(sha1("ada:pw")), computed by hand with openssl. */
@@ -94,7 +93,7 @@ export const accessRules: readonly Rule[] = [
         client.onState((state) => state === "failed" && resolve());
       });
       client.addAuth("moon", "man");
-      await deadline(failed, stepMs, "the refusal of the credentials");
+      await deadline(failed, timeouts.response, "the refusal of the credentials");
       await assert.rejects(client.exists("/"), { code: "SL-ZK-AUTH-FAILED" });
     },
   },

@@ -4,7 +4,7 @@
  */
 import { after, before, describe, test } from "node:test";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import { World } from "./world.ts";
 
 export interface ContractServer {
@@ -50,11 +50,9 @@ export function describeContract(
         test(adapters.length > 1 ? `${rule.name} (${adapter.name})` : rule.name, async () => {
           if (ensemble === null) throw new Error("the servers did not start");
           await using world = new World(ensemble, adapter);
-          await deadline(rule.run(world), ruleDeadlineMs, rule.name);
+          await deadline(rule.run(world), timeouts.command, rule.name);
         });
       }
     }
   });
 }
-
-const ruleDeadlineMs = 60_000;

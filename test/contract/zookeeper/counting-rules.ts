@@ -1,9 +1,9 @@
 /** The rules for the counters of `mntr`. They need servers that nobody else uses: a single one, or an ensemble. */
 import assert from "node:assert/strict";
 import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
-import { eventually } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import type { Rule } from "./contract.ts";
-import { runtime, stepMs, type World } from "./world.ts";
+import { runtime, type World } from "./world.ts";
 
 type Monitor = ReadonlyMap<string, string>;
 
@@ -56,7 +56,7 @@ const ofFollowers = ["quorum_size", "learner_proposal_received_count", "learner_
 async function monitors(world: World): Promise<Monitor[]> {
   const answers = await Promise.all(
     world.ensemble.servers.map(({ clientPort: port }) =>
-      askFourLetterWord(runtime, { host: "127.0.0.1", port }, "mntr", stepMs),
+      askFourLetterWord(runtime, { host: "127.0.0.1", port }, "mntr", timeouts.response),
     ),
   );
   return answers.map((text) => new Map(text.split("\n").map((line) => line.split("\t") as [string, string])));
@@ -103,7 +103,7 @@ export const countingRules: readonly Rule[] = [
       await world.client().sync("/");
       await eventually(
         async () => (await monitors(world)).every((monitor) => number(monitor, "global_sessions") === 4) || undefined,
-        stepMs,
+        timeouts.response,
         "four sessions at every server",
       );
       assert.equal(await sum(world, "stale_sessions_expired"), 0);
@@ -113,7 +113,7 @@ export const countingRules: readonly Rule[] = [
       await wires[0]?.close();
       await eventually(
         async () => (await monitors(world)).every((monitor) => number(monitor, "global_sessions") === 1) || undefined,
-        stepMs,
+        timeouts.response,
         "one session at every server",
       );
       const judged = (await monitors(world)).filter((monitor) => number(monitor, "stale_sessions_expired") > 0);

@@ -1,9 +1,9 @@
 /** The rules for three servers: all show the same data, a majority goes on, sessions move, and nothing acknowledged is lost. */
 import assert from "node:assert/strict";
 import { askFourLetterWord, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { eventually } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import type { ContractServer, Rule } from "./contract.ts";
-import { Events, runtime, stepMs, type World } from "./world.ts";
+import { Events, runtime, type World } from "./world.ts";
 
 function address(server: ContractServer | undefined): string {
   assert.ok(server);
@@ -21,13 +21,18 @@ function leader(world: World): Promise<ContractServer> {
       for (const server of world.ensemble.servers) if (await leads(server)) return server;
       return undefined;
     },
-    stepMs,
+    timeouts.response,
     "a leader",
   );
 }
 
 async function leads(server: ContractServer): Promise<boolean> {
-  const answer = await askFourLetterWord(runtime, { host: "127.0.0.1", port: server.clientPort }, "srvr", stepMs);
+  const answer = await askFourLetterWord(
+    runtime,
+    { host: "127.0.0.1", port: server.clientPort },
+    "srvr",
+    timeouts.response,
+  );
   return /^Mode: leader$/m.test(answer);
 }
 
@@ -78,8 +83,8 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "a session moves to another server when its own dies, with its ephemeral nodes",
     async run(world) {
-      const client = world.client({ patienceMs: stepMs });
-      const other = world.client({ patienceMs: stepMs });
+      const client = world.client({ patienceMs: timeouts.response });
+      const other = world.client({ patienceMs: timeouts.response });
       const path = await client.create(world.path(), null, { mode: "ephemeral" });
       const session = await client.session();
       for (const server of world.ensemble.servers) {
@@ -96,7 +101,7 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "what was acknowledged survives the loss of the leader",
     async run(world) {
-      const client = world.client({ patienceMs: stepMs });
+      const client = world.client({ patienceMs: timeouts.response });
       const parent = await client.create(world.path());
       for (let round = 0; round < 3; round++) {
         const down = await leader(world);
@@ -122,7 +127,7 @@ export const ensembleRules: readonly Rule[] = [
     async run(world) {
       const [first, second, third] = world.ensemble.servers;
       assert.ok(first && second && third);
-      const client = world.client({ patienceMs: stepMs });
+      const client = world.client({ patienceMs: timeouts.response });
       const path = await client.create(world.path(), Buffer.from("x"));
       await first.kill();
       await second.kill();

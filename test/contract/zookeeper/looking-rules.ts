@@ -1,12 +1,14 @@
 /** The rules for the four-letter words, on servers that permit all of them. */
+
 import assert from "node:assert/strict";
 import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
+import { timeouts } from "../../kit/index.ts";
 import type { Rule } from "./contract.ts";
-import { runtime, stepMs, type World } from "./world.ts";
+import { runtime, type World } from "./world.ts";
 
 function ask(world: World, word: string): Promise<string> {
   const port = world.ensemble.servers[0]?.clientPort ?? 0;
-  return askFourLetterWord(runtime, { host: "127.0.0.1", port }, word, stepMs);
+  return askFourLetterWord(runtime, { host: "127.0.0.1", port }, word, timeouts.response);
 }
 
 /** The first words of each line, up to `:`, `=` or a tab. */

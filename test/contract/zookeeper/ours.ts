@@ -3,12 +3,9 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
-import { eventually, freePorts, type RunningProcess, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { eventually, freePorts, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { type ContractEnsemble, type ContractServer, tickTimeMs } from "./contract.ts";
 import { runtime } from "./world.ts";
-
-/** The maximum time until a server serves. */
-const servedMs = 30_000;
 
 export interface OursOptions {
   /** The folder for `N/data` and `N/zoo.cfg`. Without it, a temporary folder is used and removed at the end. */
@@ -100,7 +97,7 @@ class OurServer implements ContractServer {
         const answer = await this.#ask("srvr");
         return /^Mode: /m.test(answer) ? true : undefined;
       },
-      servedMs,
+      timeouts.process,
       `the server at port ${this.clientPort}`,
     );
   }

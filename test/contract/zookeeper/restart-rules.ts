@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
-import { Events, runtime, stepMs, type World } from "./world.ts";
+import { Events, runtime, type World } from "./world.ts";
 
 async function restart(world: World): Promise<void> {
   for (const server of world.ensemble.servers) await server.kill();
@@ -14,7 +14,7 @@ async function restart(world: World): Promise<void> {
 
 async function snapshotsOf(world: World): Promise<readonly string[]> {
   const port = world.ensemble.servers[0]?.clientPort ?? 0;
-  const conf = await askFourLetterWord(runtime, { host: "127.0.0.1", port }, "conf", stepMs);
+  const conf = await askFourLetterWord(runtime, { host: "127.0.0.1", port }, "conf", timeouts.response);
   return (await readdir(/^dataDir=(.+)$/m.exec(conf)?.[1] ?? "")).filter((name) => name.startsWith("snapshot."));
 }
 
@@ -22,7 +22,7 @@ export const restartRules: readonly Rule[] = [
   {
     name: "what was answered is there after kill -9",
     async run(world) {
-      const client = world.client({ patienceMs: stepMs });
+      const client = world.client({ patienceMs: timeouts.response });
       const top = await client.create(world.path());
       const made = await Promise.all(
         Array.from({ length: 100 }, () =>
@@ -51,7 +51,7 @@ export const restartRules: readonly Rule[] = [
   {
     name: "sessions, their ephemeral nodes and watches live on over a restart",
     async run(world) {
-      const lasting = { patienceMs: stepMs, sessionTimeoutMs: 60_000 };
+      const lasting = { patienceMs: timeouts.response, sessionTimeoutMs: 60_000 };
       const [owner, writer] = [world.client(lasting), world.client(lasting)];
       const path = await owner.create(world.path(), null, { mode: "ephemeral" });
       const watched = await writer.create(world.path());
@@ -70,12 +70,12 @@ export const restartRules: readonly Rule[] = [
     name: "a session that its client gave up is closed before the next one opens",
     needs38: true,
     async run(world) {
-      const owner = world.client({ sessionTimeoutMs: 2 * tickTimeMs, patienceMs: stepMs });
+      const owner = world.client({ sessionTimeoutMs: 2 * tickTimeMs, patienceMs: timeouts.response });
       const path = await owner.create(world.path(), null, { mode: "ephemeral" });
       const session = await owner.session();
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       for (const server of world.ensemble.servers) await server.kill();
-      await deadline(ended, stepMs, "the end of the session");
+      await deadline(ended, timeouts.response, "the end of the session");
       // Restarted servers give every session its whole timeout again.
       for (const server of world.ensemble.servers) server.start();
       const next = await owner.session();
@@ -86,7 +86,10 @@ export const restartRules: readonly Rule[] = [
   {
     name: "ACLs and credentials hold over a restart",
     async run(world) {
-      const [ada, other] = [world.client({ patienceMs: stepMs }), world.client({ patienceMs: stepMs })];
+      const [ada, other] = [
+        world.client({ patienceMs: timeouts.response }),
+        world.client({ patienceMs: timeouts.response }),
+      ];
       ada.addAuth("digest", "ada:pw");
       const path = world.path();
       await ada.create(path, null, { acl: [{ perms: 31, scheme: "auth", id: "" }] });

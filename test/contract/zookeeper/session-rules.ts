@@ -1,9 +1,9 @@
 /** The rules for a client's sessions: timeouts, ends, ephemeral nodes, and the loop that opens the next session. */
 import assert from "node:assert/strict";
 import type { ConnectionState } from "../../../src/zookeeper/client/client.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
-import { Events, stepMs } from "./world.ts";
+import { Events } from "./world.ts";
 
 export const sessionRules: readonly Rule[] = [
   {
@@ -11,7 +11,7 @@ export const sessionRules: readonly Rule[] = [
     async run(world) {
       const asked = [1, 3000, 1_000_000];
       const sessions = asked.map((sessionTimeoutMs) =>
-        world.client({ sessionTimeoutMs, patienceMs: stepMs }).session(),
+        world.client({ sessionTimeoutMs, patienceMs: timeouts.response }).session(),
       );
       const given = (await Promise.all(sessions)).map(({ timeoutMs }) => timeoutMs);
       assert.deepEqual(given, [2 * tickTimeMs, 3000, 20 * tickTimeMs]);
@@ -112,7 +112,7 @@ export const sessionRules: readonly Rule[] = [
       assert.ok(await watcher.exists(path, { watch: seen.handler }));
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       link.cut();
-      await deadline(ended, stepMs, "the end of the session");
+      await deadline(ended, timeouts.response, "the end of the session");
       assert.equal(session.assuredMs(), 0);
       await assert.rejects(session.exists(path), { code: "SL-ZK-SESSION-EXPIRED" });
       assert.deepEqual(await seen.next("the end of the ephemeral node"), { type: "NodeDeleted", path });
@@ -128,7 +128,7 @@ export const sessionRules: readonly Rule[] = [
     async run(world) {
       const link = await world.link();
       const [watcher, writer] = [
-        world.client({ servers: link.address, sessionTimeoutMs: 1000, patienceMs: stepMs }),
+        world.client({ servers: link.address, sessionTimeoutMs: 1000, patienceMs: timeouts.response }),
         world.client(),
       ];
       const [missed, later] = [await writer.create(world.path()), await writer.create(world.path())];
@@ -138,7 +138,7 @@ export const sessionRules: readonly Rule[] = [
       const session = await watcher.session();
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       link.cut();
-      await deadline(ended, stepMs, "the end of the session");
+      await deadline(ended, timeouts.response, "the end of the session");
       await writer.setData(missed, Buffer.from("x"));
       link.restore();
       assert.deepEqual(await seen.next("the missed change"), { type: "NodeDataChanged", path: missed });
@@ -152,7 +152,7 @@ export const sessionRules: readonly Rule[] = [
     async run(world) {
       const link = await world.link();
       const [watcher, writer] = [
-        world.client({ servers: link.address, sessionTimeoutMs: 1000, patienceMs: stepMs }),
+        world.client({ servers: link.address, sessionTimeoutMs: 1000, patienceMs: timeouts.response }),
         world.client(),
       ];
       const path = await writer.create(world.path());
@@ -162,7 +162,7 @@ export const sessionRules: readonly Rule[] = [
       await watcher.getChildren(path, { watch: free.handler });
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       link.cut();
-      await deadline(ended, stepMs, "the end of the session");
+      await deadline(ended, timeouts.response, "the end of the session");
       link.restore();
       await watcher.session();
       await writer.setData(path, Buffer.from("x"));
@@ -191,9 +191,9 @@ export const sessionRules: readonly Rule[] = [
       const link = await world.link();
       link.stall();
       const taken = link.taken();
-      const client = world.client({ servers: link.address, sessionTimeoutMs: 2000, patienceMs: stepMs });
+      const client = world.client({ servers: link.address, sessionTimeoutMs: 2000, patienceMs: timeouts.response });
       const root = client.exists("/");
-      await deadline(taken, stepMs, "the connection");
+      await deadline(taken, timeouts.response, "the connection");
       link.resume();
       assert.notEqual(await root, null);
     },

@@ -2,7 +2,7 @@
 import type { Runtime } from "../../../src/base/index.ts";
 import type { ClientReplies, ClientRequest, ConnectResponse, WatcherEvent } from "../../../src/wire/zookeeper/index.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 
 export interface WireOptions {
   readonly port: number;
@@ -18,8 +18,6 @@ export interface Answer<R extends ClientRequest> {
   readonly zxid: number;
   readonly reply: ClientReplies[R["op"]] | null;
 }
-
-const stepMs = 20_000;
 
 export class WireClient {
   readonly #connection: Connection;
@@ -40,7 +38,7 @@ export class WireClient {
       runtime,
       {
         host: { host: "127.0.0.1", port: options.port },
-        connectTimeoutMs: stepMs,
+        connectTimeoutMs: timeouts.response,
         handshake: {
           protocolVersion: 0,
           lastZxidSeen: options.lastZxidSeen ?? 0,
@@ -64,7 +62,7 @@ export class WireClient {
         },
       },
     );
-    return deadline(promise, stepMs, "the answer to a handshake");
+    return deadline(promise, timeouts.response, "the answer to a handshake");
   }
 
   request<R extends ClientRequest>(request: R): Promise<Answer<R>> {
@@ -74,7 +72,7 @@ export class WireClient {
         resolve({ error, reply, zxid: header?.zxid ?? -1 });
       }),
     );
-    return deadline(answer, stepMs, `the answer to ${request.op}`);
+    return deadline(answer, timeouts.response, `the answer to ${request.op}`);
   }
 
   /** Answers (by their operation) and events, in the order in which they came. */
@@ -93,7 +91,7 @@ export class WireClient {
 
   /** The reason, once the server has closed the connection. */
   closed(): Promise<string> {
-    return deadline(this.#log.closed.promise, stepMs, "the end of a connection");
+    return deadline(this.#log.closed.promise, timeouts.response, "the end of a connection");
   }
 
   /** Ends the connection without closing the session. */

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { connect } from "node:net";
 import type { Acl } from "../../../src/wire/zookeeper/index.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
-import { stepMs, type World } from "./world.ts";
+import type { World } from "./world.ts";
 
 const open: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];
 const none = { data: [], exist: [], child: [], persistent: [], persistentRecursive: [] };
@@ -285,7 +285,7 @@ export const wireRules: readonly Rule[] = [
       const gone = new Promise<void>((resolve) => {
         void other.exists(path, { watch: () => resolve() }).then((stat) => assert.ok(stat, "it stays at first"));
       });
-      await deadline(gone, stepMs, "the end of the ephemeral node");
+      await deadline(gone, timeouts.response, "the end of the ephemeral node");
       assert.equal(await other.exists(path), null);
       const { sessionId, password } = owner.response;
       const late = await world.wire({ sessionId, password });
@@ -347,5 +347,5 @@ function exchange(world: World, bytes: Buffer, wanted: number): Promise<Buffer> 
   });
   socket.on("close", () => resolve(answer));
   socket.write(bytes);
-  return deadline(promise, stepMs, "the server's reaction to raw bytes");
+  return deadline(promise, timeouts.response, "the server's reaction to raw bytes");
 }

@@ -7,15 +7,12 @@ import {
   type ZooKeeperClient,
   type ZooKeeperClientOptions,
 } from "../../../src/zookeeper/index.ts";
-import { deadline } from "../../kit/index.ts";
+import { deadline, timeouts } from "../../kit/index.ts";
 import type { ContractEnsemble } from "./contract.ts";
 import { type CuttableLink, openCuttableLink } from "./cuttable-link.ts";
 import { WireClient, type WireOptions } from "./wire-client.ts";
 
 export const runtime = realRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
-
-/** The limit for each single event or answer that a rule waits for. */
-export const stepMs = 20_000;
 
 let rules = 0;
 
@@ -76,6 +73,6 @@ export class Events<T = WatchEvent> {
   next(what = "a watch event"): Promise<T> {
     const first = this.untaken.shift();
     if (first !== undefined) return Promise.resolve(first);
-    return deadline(new Promise<T>((resolve) => this.#waiting.push(resolve)), stepMs, what);
+    return deadline(new Promise<T>((resolve) => this.#waiting.push(resolve)), timeouts.response, what);
   }
 }

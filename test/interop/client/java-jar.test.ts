@@ -4,18 +4,15 @@ import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { apacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
-import { eventually } from "../../kit/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
 import { workerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
 import { capitalsJar, capitalsNeed, wordCountJars } from "../word-count-jar.ts";
 
-const stepMs = 60_000;
-/** The time that a new worker needs for its code, its Java and all lines. On a busy machine a minute is not enough. */
-const workerMs = 2 * stepMs;
 const lines = 70;
 
-describe("a jar for Apache Storm", { skip: interopSkipped, timeout: 8 * stepMs }, () => {
+describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
   let cluster: ApacheCluster;
   let jars: Awaited<ReturnType<typeof wordCountJars>>;
   before(async () => {
@@ -34,7 +31,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped, timeout: 8 * stepMs }
         const texts = await Promise.all(files.map((name) => readFile(join(results, name), "utf8")));
         return texts.join("").includes(`${line}\n`) || undefined;
       },
-      workerMs,
+      timeouts.cluster,
       "the counts of all lines",
     );
 

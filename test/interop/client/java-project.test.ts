@@ -2,10 +2,15 @@
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { outputOf, startProcess, startStormLab, type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import {
+  outputOf,
+  startProcess,
+  startStormLab,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-
-const stepMs = 180_000;
 
 describe("a new Java project", { skip: interopSkipped }, () => {
   let directory: TemporaryDirectory;
@@ -18,14 +23,17 @@ describe("a new Java project", { skip: interopSkipped }, () => {
     startStormLab(["local", "target/counting.jar", ...words], { cwd: directory.join("counting"), env: env() });
 
   it("passes its own test, and becomes a jar", async () => {
-    await outputOf(startStormLab(["new", "java", "counting"], { cwd: directory.path, env: env() }), stepMs);
+    await outputOf(
+      startStormLab(["new", "java", "counting"], { cwd: directory.path, env: env() }),
+      timeouts.largeCluster,
+    );
     const maven = startProcess("mvn", ["--batch-mode", "package"], { cwd: directory.join("counting") });
-    assert.match(await outputOf(maven, stepMs), /Tests run: 1, Failures: 0, Errors: 0/);
+    assert.match(await outputOf(maven, timeouts.largeCluster), /Tests run: 1, Failures: 0, Errors: 0/);
   });
 
   it("counts in local mode, without Storm's own lines, and ends by itself", async () => {
     await using run = local("org.example.WordCountTopology", "--output", "json");
-    await run.assertExit(0, stepMs);
+    await run.assertExit(0, timeouts.largeCluster);
     const { components } = JSON.parse(run.stdout);
     const { readfilesspout: spout, splitbolt: split, wordcountbolt: count } = components;
     assert.deepEqual([spout.acked, spout.failed, split.emitted, count.executed, count.tasks], [5, 0, 32, 32, 2]);
@@ -36,7 +44,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
 
   it("is told which class was meant", async () => {
     await using wrong = local("WordCountTopology");
-    await wrong.assertExit(2, stepMs);
+    await wrong.assertExit(2, timeouts.largeCluster);
     assert.match(wrong.stderr, /storm-lab local target\/counting\.jar org\.example\.WordCountTopology$/m);
   });
 });

@@ -6,11 +6,10 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { knownKeys } from "../../../src/conf/index.ts";
-import { repositoryRoot } from "../../kit/index.ts";
+import { repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const program = join(repositoryRoot, "test", "interop", "conf", "storm-defaults.java");
-const deadlineMs = 60_000;
 /** Folders that each machine chooses itself. */
 const here = new Set(["dev.zookeeper.path"]);
 /** The UI listens only on this machine (decision 021). */
@@ -18,7 +17,7 @@ const others = new Map([["ui.host", "127.0.0.1"]]);
 
 test("Storm's defaults are ours", { skip: interopSkipped }, async () => {
   const java = ["-cp", join(await apacheStormJars(), "*"), program];
-  const { stdout } = await promisify(execFile)("java", java, { timeout: deadlineMs });
+  const { stdout } = await promisify(execFile)("java", java, { timeout: timeouts.command });
   const defaults = JSON.parse(stdout.slice(stdout.indexOf("{"))) as Record<string, unknown>;
   assert.ok(Object.keys(defaults).length > 250);
   for (const [key, value] of Object.entries(defaults)) {

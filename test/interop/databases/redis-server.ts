@@ -1,7 +1,5 @@
 /** Runs a real Redis with its data in a folder. It loses nothing when a test kills it and starts it again. */
-import { type RunningProcess, startProcess } from "../../kit/index.ts";
-
-const startMs = 20_000;
+import { type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
 
 export class RedisServer implements AsyncDisposable {
   readonly port: number;
@@ -17,7 +15,7 @@ export class RedisServer implements AsyncDisposable {
     const durable = ["--appendonly", "yes", "--appendfsync", "always", "--save", ""];
     const place = ["--port", String(this.port), "--bind", "127.0.0.1", "--dir", this.#folder];
     this.#process = startProcess("redis-server", [...place, ...durable, ...options]);
-    await this.#process.line(/Ready to accept connections/, startMs);
+    await this.#process.line(/Ready to accept connections/, timeouts.response);
   }
 
   /** Sends SIGKILL. */

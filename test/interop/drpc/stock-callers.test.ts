@@ -12,10 +12,9 @@ import { connectThrift } from "../../../src/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../../src/wire/thrift/index.ts";
 import { freePorts, startDRPCProcess } from "../../e2e/drpc-process.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { repositoryRoot, startProcess, temporaryDirectory } from "../../kit/index.ts";
+import { repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 180_000;
 const host = "127.0.0.1";
 const folder = join(repositoryRoot, "test", "interop", "drpc");
 
@@ -53,7 +52,7 @@ test("Apache Storm's DRPC client calls, and its invocations client answers", { s
   const options = ["-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-cp", join(await apacheStormJars(), "*")];
   const ports = [String(server.port), String(server.invocationsPort)];
   await using java = startProcess("java", [...options, program, ...ports]);
-  await java.assertExit(0, stepMs);
+  await java.assertExit(0, timeouts.largeCluster);
   const said = java.stdout
     .split("\n")
     .filter((line) => /^(hello|empty|unicode|long|fails|nobody|stock|after)\b/.test(line));
@@ -79,11 +78,11 @@ test("Apache Storm's DRPCSpout and ReturnResults answer", { skip: interopSkipped
   const jars = join(await apacheStormJars(), "*");
   const source = join(folder, "stock-topology.java");
   await using javac = startProcess("javac", ["-encoding", "UTF-8", "-cp", jars, "-d", classes, source]);
-  await javac.assertExit(0, stepMs);
+  await javac.assertExit(0, timeouts.largeCluster);
   const options = ["-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-cp", `${classes}:${jars}`];
   const words = [...options, "StockTopology", String(port), String(invocationsPort)];
   await using java = startProcess("java", words, { cwd: directory.path });
-  await java.assertExit(0, stepMs);
+  await java.assertExit(0, timeouts.largeCluster);
   const said = java.stdout.split("\n").filter((line) => line.startsWith("answer "));
   assert.deepEqual(said, ["answer hello!", "answer !", "answer größe-字-😀!"]);
 });
@@ -94,7 +93,7 @@ test("a Thrift client in Python calls", { skip: interopSkipped }, async () => {
   const interpreter = await pythonWith("thriftpy2", "0.7.1");
   const words = [join(folder, "thrift-client.py"), join(folder, "drpc.thrift"), String(server.port)];
   await using python = startProcess(interpreter, words, { env: { PYTHONIOENCODING: "utf-8" } });
-  await python.assertExit(0, stepMs);
+  await python.assertExit(0, timeouts.largeCluster);
   assert.deepEqual(python.stdout.trim().split("\n"), [
     "hello: hello!",
     "empty: !",
@@ -112,7 +111,7 @@ test("curl calls", { skip: interopSkipped }, async () => {
   const base = `http://${host}:${server.httpPort}/drpc`;
   const curl = async (...words: string[]): Promise<string> => {
     await using child = startProcess("curl", ["-sS", "--max-time", "60", "-w", " %{http_code}", ...words]);
-    await child.assertExit(0, stepMs);
+    await child.assertExit(0, timeouts.largeCluster);
     return child.stdout;
   };
   assert.equal(await curl(`${base}/exclamation/hello%20you`), "hello you! 200");

@@ -15,10 +15,10 @@ import {
   startProcess,
   startStormLab,
   temporaryDirectory,
+  timeouts,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 180_000;
 const folder = join(repositoryRoot, "test", "interop", "drpc");
 
 test("our topology answers the calls of Apache Storm's DRPC server", { skip: interopSkipped }, async () => {
@@ -29,10 +29,10 @@ test("our topology answers the calls of Apache Storm's DRPC server", { skip: int
   await using server = startProcess("java", words, { cwd: directory.path });
   const topology = ["local", join(folder, "our-topology.ts"), String(invocationsPort), "--workers", "2"];
   await using ours = startStormLab(topology, { cwd: directory.path });
-  await using client = new DRPCClient("127.0.0.1", port, { runtime, timeoutMs: stepMs });
+  await using client = new DRPCClient("127.0.0.1", port, { runtime, timeoutMs: timeouts.largeCluster });
   const call = (text: string) => client.execute("unique-words", text);
   const first = () => call("first").catch(() => undefined);
-  assert.equal(await eventually(first, stepMs, "an answer"), "first");
+  assert.equal(await eventually(first, timeouts.largeCluster, "an answer"), "first");
   assert.equal(await call("b a b größe-字-😀 a"), "a b größe-字-😀");
   assert.equal(await call(""), "");
   await assert.rejects(call("a fail b"), { message: /Request failed/ });
@@ -45,6 +45,6 @@ test("our topology answers the calls of Apache Storm's DRPC server", { skip: int
   const long = "x".repeat(900_000);
   assert.equal(await call(`${long} ${long}`.slice(0, 1_000_000)), `${long.slice(0, 99_999)} ${long}`);
   ours.signal("SIGINT");
-  await ours.assertExit(130, stepMs);
+  await ours.assertExit(130, timeouts.largeCluster);
   await server.kill();
 });

@@ -4,13 +4,11 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-steering.ts";
-import { eventually, outputOf, repositoryRoot } from "../../kit/index.ts";
+import { eventually, outputOf, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { wordCountJar } from "../word-count-jar.ts";
 import { quickJava } from "./engine.ts";
 
-/** `migrate` takes the longest: it starts all daemons and all workers anew. */
-const patienceMs = 400_000;
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 const small = `name: three
 target: containers
@@ -23,7 +21,7 @@ ${quickJava}`;
 const lastResults =
   'cat "$(ls -d clusters/three/node2/logs/workers-artifacts/* | tail -1)"/*/results*.json 2>/dev/null || :';
 
-describe("Apache's own programs in containers", { skip: interopSkipped, timeout: 1_500_000 }, () => {
+describe("Apache's own programs in containers", { skip: interopSkipped }, () => {
   let lab: ContainerLab;
   before(async () => {
     lab = await startContainerLab();
@@ -31,14 +29,14 @@ describe("Apache's own programs in containers", { skip: interopSkipped, timeout:
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(lab.stormLab(...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(lab.stormLab(...words), timeouts.job);
 
   const assertCounts = async () => {
     const counted = async () => (await run("ssh", "node2", lastResults)).includes('"counts":[{"') || undefined;
-    await eventually(counted, patienceMs, "words that were counted");
+    await eventually(counted, timeouts.job, "words that were counted");
     await run("ssh", "node2", "rm -f /tmp/spout");
     const ackedInJava = async () => (await run("ssh", "node2", "cat /tmp/spout 2>/dev/null || :")) || undefined;
-    await eventually(ackedInJava, patienceMs, "lines that the Java topology has acked");
+    await eventually(ackedInJava, timeouts.job, "lines that the Java topology has acked");
   };
 
   // The containers take over this cluster.

@@ -7,12 +7,10 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { hostUser, type SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/steering.ts";
-import { eventually, outputOf, repositoryRoot } from "../../kit/index.ts";
+import { eventually, outputOf, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts, quickJava } from "./engine.ts";
 
-/** `migrate` takes the longest: it starts all daemons and all workers anew. */
-const patienceMs = 400_000;
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 /** A classroom's timeouts are too short for Java on a machine that runs all hosts at once. */
 const plan = `pace: storm
@@ -25,7 +23,7 @@ ${quickJava}`;
 const lastResults =
   'cat "$(ls -d clusters/three/node*/logs/workers-artifacts/* | tail -1)"/*/results*.json 2>/dev/null || :';
 
-describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped, timeout: 1_500_000 }, () => {
+describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts(quickHosts);
@@ -33,7 +31,7 @@ describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.job);
 
   it("are got here, and each host is given what its daemons need", async () => {
     const text = await run("up", "--yes");
@@ -54,12 +52,12 @@ describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped
       const rows = JSON.parse(await run("ps", "-o", "json")) as { id: string; node: string }[];
       return rows.flatMap(({ id, node }) => (id.startsWith("worker") ? [node] : [])).sort();
     };
-    await eventually(async () => (await nodes()).join() === "node2,node3" || undefined, patienceMs, "both workers");
+    await eventually(async () => (await nodes()).join() === "node2,node3" || undefined, timeouts.job, "both workers");
     const counted = async () => {
       const texts = await Promise.all(["node2", "node3"].map((node) => run("ssh", node, lastResults)));
       return texts.every((text) => text.includes('"counts":[{"')) || undefined;
     };
-    await eventually(counted, patienceMs, "words that both have counted");
+    await eventually(counted, timeouts.job, "words that both have counted");
   };
 
   it("run one topology on two hosts", async () => {

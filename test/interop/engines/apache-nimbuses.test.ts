@@ -7,11 +7,10 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/steering.ts";
-import { eventually, outputOf, repositoryRoot } from "../../kit/index.ts";
+import { eventually, outputOf, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts, quickJava } from "./engine.ts";
 
-const patienceMs = 170_000;
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 const plan = `engine: apache-storm
 zookeeper: { servers: 1 }
@@ -21,7 +20,7 @@ ${quickJava}`;
 /** The exit code of a command that has found no leader in time. */
 const noLeader = 4;
 
-describe("two nimbuses of Apache Storm's", { skip: interopSkipped, timeout: 900_000 }, () => {
+describe("two nimbuses of Apache Storm's", { skip: interopSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts(quickHosts);
@@ -29,7 +28,7 @@ describe("two nimbuses of Apache Storm's", { skip: interopSkipped, timeout: 900_
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), patienceMs);
+  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
 
   /** Returns `nimbus1`, `nimbus2`, or undefined if neither leads. */
   const leader = async (): Promise<string | undefined> => {
@@ -42,7 +41,7 @@ describe("two nimbuses of Apache Storm's", { skip: interopSkipped, timeout: 900_
     await run("up", "--yes");
     // `up` waits for a leader only. The other nimbus may still be starting.
     const isReady = async () => /leads, 1 more can take over/.test(await run("status")) || undefined;
-    await eventually(isReady, patienceMs, "a nimbus that can take over");
+    await eventually(isReady, timeouts.largeCluster, "a nimbus that can take over");
   });
 
   it("succeed each other right after a submit; commands wait for that, or say so", async (context) => {
@@ -51,17 +50,17 @@ describe("two nimbuses of Apache Storm's", { skip: interopSkipped, timeout: 900_
     await run("fault", "kill", String(first));
     const isListed = async () => {
       await using list = startStormLab(lab, "list");
-      const { code } = await list.exit(patienceMs);
+      const { code } = await list.exit(timeouts.largeCluster);
       context.diagnostic(`list: ${code} ${list.stderr}`);
       if (code === 0) return /^word-count +ACTIVE/m.test(list.stdout) || undefined;
       assert.equal(code, noLeader, list.stderr);
       assert.match(list.stderr, /SL-NIMBUS-LEADER-NOT-FOUND/);
       return undefined;
     };
-    await eventually(isListed, patienceMs, "the list by the other nimbus");
+    await eventually(isListed, timeouts.largeCluster, "the list by the other nimbus");
     assert.notEqual(await leader(), first);
     await run("submit", "--name", "second", wordCount);
     const started = async () => /^worker .* second/m.test(await run("ps")) || undefined;
-    await eventually(started, patienceMs, "a worker of what the other nimbus was given");
+    await eventually(started, timeouts.largeCluster, "a worker of what the other nimbus was given");
   });
 });

@@ -5,14 +5,13 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { olderApacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
 import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
-import { eventually, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { assertEvery, eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickJava } from "./engine.ts";
 
-const launchMs = 120_000;
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 
-describe("a cluster of Apache's own programs", { skip: interopSkipped, timeout: 900_000 }, () => {
+describe("a cluster of Apache's own programs", { skip: interopSkipped }, () => {
   it("comes up, runs a topology, is stopped and started by hand, and goes without a trace", async () => {
     await using lab = await clusterHome();
     const file = lab.directory.join("plan.yaml");
@@ -30,12 +29,16 @@ describe("a cluster of Apache's own programs", { skip: interopSkipped, timeout: 
     const first = await workerOf(lab);
     // The student does the same, and Storm's supervisor starts another worker.
     process.kill(first, "SIGKILL");
-    await eventually(async () => ((await workerOf(lab)) === first ? undefined : true), launchMs, "another worker");
+    await eventually(
+      async () => ((await workerOf(lab)) === first ? undefined : true),
+      timeouts.cluster,
+      "another worker",
+    );
     const isLogged = async () => (await lab.run(["logs", "word-count"])).includes("[INFO]") || undefined;
-    await eventually(isLogged, launchMs, "the log of a worker");
+    await eventually(isLogged, timeouts.cluster, "the log of a worker");
 
     await script(lab, "stop-all.sh");
-    assert.ok((await lab.processes()).every(({ state }) => state === "stopped"));
+    assertEvery(await lab.processes(), ({ state }) => state === "stopped");
     await script(lab, "start-all.sh");
     await workerOf(lab);
     await lab.run(["down", "--yes"]);
@@ -61,19 +64,19 @@ describe("a cluster of Apache's own programs", { skip: interopSkipped, timeout: 
 /** Apache's programs are downloaded first, and Java starts slowly. */
 async function runSlowly(lab: ClusterHome, words: readonly string[]): Promise<string> {
   await using child = lab.start(words);
-  await child.assertExit(0, 2 * launchMs);
+  await child.assertExit(0, timeouts.largeCluster);
   return child.stdout;
 }
 
 function workerOf(lab: ClusterHome): Promise<number> {
   return eventually(
     async () => (await lab.processes()).find(({ id }) => id.startsWith("worker"))?.pid ?? undefined,
-    launchMs,
+    timeouts.cluster,
     "a worker",
   );
 }
 
 async function script(lab: ClusterHome, name: string): Promise<void> {
   await using child = startProcess(join(lab.folder(), name), [], {});
-  await child.assertExit(0, launchMs);
+  await child.assertExit(0, timeouts.cluster);
 }

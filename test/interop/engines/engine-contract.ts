@@ -11,8 +11,6 @@ import { splitsInPython } from "./python-case.ts";
 import { endsAfterItsWait, isRebalanced, survivesKills } from "./tracked-cases.ts";
 import { countsWords } from "./word-count-case.ts";
 
-const suiteMs = 1_500_000;
-
 const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
   "the word count counts each word, in one task": countsWords,
   "each grouping of lab 3 gives its tuples to whom it promises": labGroupings,
@@ -26,7 +24,7 @@ const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
 
 /** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: what only this engine promises. */
 export function describeEngine(name: string, plan: string, further: typeof cases = {}): void {
-  describe(name, { skip: interopSkipped, timeout: suiteMs }, () => {
+  describe(name, { skip: interopSkipped }, () => {
     let engine: Engine;
     before(async () => {
       engine = await Engine.start(plan, { getsStorm: !plan.includes("engine: apache-storm") });

@@ -4,13 +4,8 @@ import { writeFile } from "node:fs/promises";
 import { smallWorkers } from "../../../scripts/interop/apache-storm.ts";
 import { type Feature, features } from "../../../src/code/index.ts";
 import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
-import { eventually, type RunningProcess } from "../../kit/index.ts";
+import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";
-
-/** The time for one step on a machine that is busy with another cluster. */
-export const stepMs = 180_000;
-/** The time for `up`, which first downloads Apache's programs. */
-const upMs = 240_000;
 
 /** Lines of a cluster.yaml. Many Java processes run on a small machine, so they start quickly instead of running fast. */
 export const quickJava = Object.entries({
@@ -55,7 +50,9 @@ export class Engine {
     try {
       if (!getsStorm) await shareStorm(lab.home);
       await writeFile(engine.path("plan.yaml"), plan);
-      await engine.run(["up", "--file", engine.path("plan.yaml"), "--ports", "free"], { withinMs: upMs });
+      await engine.run(["up", "--file", engine.path("plan.yaml"), "--ports", "free"], {
+        withinMs: timeouts.largeCluster,
+      });
       await lab.processes();
       return engine;
     } catch (error) {
@@ -70,7 +67,7 @@ export class Engine {
   }
 
   /** Returns the command's output: standard output, or standard error if it must fail. */
-  async run(words: readonly string[], { exitCode = 0, withinMs = stepMs } = {}): Promise<string> {
+  async run(words: readonly string[], { exitCode = 0, withinMs = timeouts.largeCluster } = {}): Promise<string> {
     await using child = this.lab.start(words);
     await child.assertExit(exitCode, withinMs);
     return exitCode === 0 ? child.stdout : child.stderr;
@@ -103,7 +100,7 @@ export class Engine {
   async killTopologies(...names: readonly string[]): Promise<void> {
     await this.run(["kill", ...names, "-w", "0"]);
     const isGone = async () => (await this.workerPids()).length === 0 || undefined;
-    await eventually(isGone, stepMs, `the end of the workers of ${names.join(" and ")}`);
+    await eventually(isGone, timeouts.largeCluster, `the end of the workers of ${names.join(" and ")}`);
   }
 
   /** Prints everything that is written into any log from now on. */

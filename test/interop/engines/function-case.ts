@@ -1,8 +1,8 @@
 /** Calls the functions of lab 6 like a student: a linear one, and one that counts the results of hundreds of tuples. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { repositoryRoot } from "../../kit/index.ts";
-import { type Engine, stepMs } from "./engine.ts";
+import { repositoryRoot, timeouts } from "../../kit/index.ts";
+import type { Engine } from "./engine.ts";
 
 const lab = join(repositoryRoot, "labs", "drpc", "solution");
 const exclamation = [join(lab, "exclamation.ts"), "exclamation-drpc", "1"];
@@ -18,7 +18,8 @@ export async function answersCalls(engine: Engine): Promise<void> {
   }
   for (const words of [exclamation, reach]) await engine.run(["submit", "--no-wait", ...words]);
   // The first call of a function waits for its worker to start.
-  const call = (...words: string[]) => engine.run(["drpc", "call", ...words, "--timeout", `${stepMs / 1000 - 10}`]);
+  const call = (...words: string[]) =>
+    engine.run(["drpc", "call", ...words, "--timeout", `${timeouts.largeCluster / 1000 - 10}`]);
   assert.equal(await call("exclamation", "größe-字-😀"), "größe-字-😀!\n");
   assert.equal(await call("exclamation"), "!\n");
   assert.equal(await call("reach", url), `${urlReach}\n`);

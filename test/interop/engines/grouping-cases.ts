@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { labFiles, layFiles } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
 import { must, realRuntime } from "../../../src/base/index.ts";
-import { eventually, repositoryRoot } from "../../kit/index.ts";
-import { type Engine, type LogLine, linesOf, stepMs } from "./engine.ts";
+import { assertEvery, eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { type Engine, type LogLine, linesOf } from "./engine.ts";
 
 const topology = join(repositoryRoot, "test", "interop", "engines", "grouping-topology.ts");
 /** The features that not every engine has, and the bolts that test them. */
@@ -48,10 +48,7 @@ export async function labGroupings(engine: Engine): Promise<void> {
   const found = await filled(() => linesOf(logs, "groupings"), { ...expected, bin: rotten });
   const { shuffled = [], near = [], everybody = [], bin = [] } = found;
   assert.equal(shuffled.length, 4);
-  assert.ok(
-    shuffled.every(({ fruits }) => fruits === 22 || fruits === 23),
-    "shuffle is even",
-  );
+  assertEvery(shuffled, ({ fruits }) => fruits === 22 || fruits === 23, "shuffle is even");
   assert.equal(new Set(shuffled.map(({ worker }) => worker)).size, 2);
   assert.equal(new Set(near.map(({ worker }) => worker)).size, 1, "localOrShuffle stays in the spout's worker");
   assertOneTaskEach(found["by-kind"]);
@@ -60,7 +57,7 @@ export async function labGroupings(engine: Engine): Promise<void> {
     [fresh, fresh, fresh, fresh],
   );
   assert.equal(found["one-place"]?.length, 1);
-  assert.ok(bin.every((basket) => basket.fruits === rotten / 2));
+  assertEvery(bin, (basket) => basket.fruits === rotten / 2);
   await engine.killTopologies("groupings");
 }
 
@@ -88,7 +85,7 @@ export async function furtherGroupings(engine: Engine): Promise<void> {
       bolt,
     );
   const ticked = () => linesOf(logs, "further-groupings").find(({ text }) => text.endsWith(`: __tick ${longNumber}`));
-  await eventually(async () => ticked(), stepMs, "a tick, and the number of the conf to the digit");
+  await eventually(async () => ticked(), timeouts.largeCluster, "a tick, and the number of the conf to the digit");
   await engine.killTopologies("further-groupings");
 }
 
@@ -106,7 +103,7 @@ async function filled(lines: () => readonly LogLine[], expected: Readonly<Record
     counts = Object.fromEntries(sums);
     return Object.entries(expected).every(([id, count]) => (counts[id] ?? 0) >= count) ? baskets : undefined;
   };
-  const baskets = await eventually(isFull, stepMs, "all fruits").catch((error: Error) =>
+  const baskets = await eventually(isFull, timeouts.largeCluster, "all fruits").catch((error: Error) =>
     assert.fail(`${error.message}: ${JSON.stringify(counts)}`),
   );
   assert.deepEqual(counts, { ...counts, ...expected });

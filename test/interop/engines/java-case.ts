@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import type { UiTopology } from "../../../src/client/index.ts";
 import { topologyLogin } from "../../../src/state/index.ts";
-import { eventually, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { compiled, jarOf, wordCountJar } from "../word-count-jar.ts";
-import { type Engine, killHard, stepMs } from "./engine.ts";
+import { type Engine, killHard } from "./engine.ts";
 
 const lines = 500;
 /** A worker loses what comes before it has checked the password of a new connection. So lines must still come then. */
@@ -29,10 +29,10 @@ export async function countsInJava(engine: Engine): Promise<void> {
     const spout = await readFile(join(results, "spout"), "utf8").catch(() => "");
     return Number(spout.split(" ")[1] ?? 0) >= count || undefined;
   };
-  await eventually(() => acked(lines), stepMs, "all lines to be acked");
+  await eventually(() => acked(lines), timeouts.largeCluster, "all lines to be acked");
   const truth = Array.from({ length: lines }, (_, line) => ["storm", `word-${line % 7}`, `line-${line % 100}`]).flat();
   const isCounted = async () => (await countsIn(results)).total === truth.length || undefined;
-  await eventually(isCounted, stepMs, "all words");
+  await eventually(isCounted, timeouts.largeCluster, "all words");
   await refusesStrangers(engine, told);
   const counted = Map.groupBy(truth, (word) => word);
   assert.deepEqual(
@@ -46,7 +46,7 @@ export async function countsInJava(engine: Engine): Promise<void> {
   await tellsJava(engine, told);
   await rm(join(results, "spout"));
   killHard(workers.find(({ ports }) => ports.includes(Number(port)))?.pid ?? undefined);
-  await eventually(() => acked(1), stepMs, "lines to be acked again, from a new worker with the spout");
+  await eventually(() => acked(1), timeouts.largeCluster, "lines to be acked again, from a new worker with the spout");
   await engine.killTopologies(name);
 }
 
@@ -58,7 +58,7 @@ export async function refusesLarge(engine: Engine): Promise<void> {
   assert.match(await engine.run(["submit", jar, "Large"], { exitCode: 11 }), /too large: .* 1024 kB/);
   await eventually(
     async () => `${await archives()}` === `${before}` || undefined,
-    stepMs,
+    timeouts.largeCluster,
     "the jar to leave the inbox",
   );
 }
@@ -85,9 +85,9 @@ async function refusesStrangers(engine: Engine, told: string): Promise<void> {
   const logins = [ofCluster, ...["other", name].map((each) => topologyLogin(ofCluster, `${each}-1-1`))];
   const words = ["-cp", classPath, program, secondAddress, port, task, source];
   await using stranger = startProcess("java", words, { env: { LOGINS: logins.join(" ") } });
-  await log.line(/refusing to perform requested action/, stepMs);
-  await stranger.line(/^taken 2$/, stepMs);
-  await log.line(/Failed to evaluate client token/, stepMs);
+  await log.line(/refusing to perform requested action/, timeouts.largeCluster);
+  await stranger.line(/^taken 2$/, timeouts.largeCluster);
+  await log.line(/Failed to evaluate client token/, timeouts.largeCluster);
   assert.doesNotMatch(stranger.stdout, /^taken [01]$/m, "only the topology's own login counts");
 }
 

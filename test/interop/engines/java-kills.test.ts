@@ -1,12 +1,14 @@
 /** Kills workers, supervisors and nimbus under a tracked word count in Java. STORM_LAB_CLUSTER_KILL_SECONDS sets the length. */
+
 import { test } from "node:test";
 import { acksUnderKills } from "../../e2e/cluster-kills.ts";
+import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { recordedWordCountJar } from "../word-count-jar.ts";
 import { Engine, quickJava } from "./engine.ts";
 
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 60);
-const options = { skip: interopSkipped, timeout: seconds * 2000 + 600_000 };
+const options = { skip: interopSkipped, timeout: seconds * 2000 + timeouts.test };
 
 test("every sentence of a Java topology is acked, whatever is killed", options, async (context) => {
   const engine = await Engine.start(`zookeeper: { servers: 1 }\n${quickJava}`);

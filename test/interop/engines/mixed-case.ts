@@ -6,9 +6,9 @@ import { zipSync } from "fflate";
 import { realRuntime } from "../../../src/base/index.ts";
 import { keepBlob, type NimbusCalls, NimbusClient } from "../../../src/client/index.ts";
 import { readStormConf } from "../../../src/conf/index.ts";
-import { eventually, repositoryRoot } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { compiled, jarOf } from "../word-count-jar.ts";
-import { type Engine, stepMs } from "./engine.ts";
+import type { Engine } from "./engine.ts";
 
 const name = "mixed";
 const zipped = (text: string) => zipSync({ "deep/note": Buffer.from(text) });
@@ -59,18 +59,18 @@ async function isSteered(engine: Engine, told: string): Promise<void> {
   const [, ui] = /UI: (http:\S+)/.exec(await engine.run(["status"])) ?? [];
   const topology = `${ui}/api/v1/topology/${/ as (\S+)$/m.exec(told)?.[1]}`;
   const debugs = async () => (await fetch(`${topology}/debug/enable/100`, { method: "POST" })).ok || undefined;
-  await eventually(debugs, stepMs, "debugging to begin");
+  await eventually(debugs, timeouts.largeCluster, "debugging to begin");
   // A worker watches its log levels before it looks for new credentials.
   await sees(engine, "credentials {fetched=ticket, given=second}");
   await engine.run(["set_log_level", name, "-l", "mixed=DEBUG:600"]);
   await sees(engine, "logs more");
   const hasStack = async () => /only a test.*Mixed\$Last\.execute/s.test(await engine.run(["get-errors", name]));
-  await eventually(async () => (await hasStack()) || undefined, stepMs, "the error with its stack");
+  await eventually(async () => (await hasStack()) || undefined, timeouts.largeCluster, "the error with its stack");
   const isLogged = async () => {
     const { eventLogLink } = (await (await fetch(`${topology}/component/shout`)).json()) as { eventLogLink?: string };
     return (eventLogLink && (await (await fetch(eventLogLink)).text()).includes("THREE")) || undefined;
   };
-  await eventually(isLogged, stepMs, "a tuple in the event log");
+  await eventually(isLogged, timeouts.largeCluster, "a tuple in the event log");
   await engine.run(["deactivate", name]);
   await sees(engine, "deactivated");
   await forget(engine);
@@ -84,12 +84,20 @@ async function replacesWorker(engine: Engine, action: () => Promise<unknown>): P
   await action();
   await forget(engine);
   const isNew = (line: string) => line.endsWith(" acked") && !old.includes(Number.parseInt(line, 10));
-  await eventually(async () => (await facts(engine)).find(isNew), stepMs, `a new worker after ${action}`);
+  await eventually(
+    async () => (await facts(engine)).find(isNew),
+    timeouts.largeCluster,
+    `a new worker after ${action}`,
+  );
 }
 
 async function sees(engine: Engine, ...wanted: readonly string[]): Promise<void> {
   for (const fact of wanted)
-    await eventually(async () => (await facts(engine)).find((line) => line.endsWith(fact)), stepMs, fact);
+    await eventually(
+      async () => (await facts(engine)).find((line) => line.endsWith(fact)),
+      timeouts.largeCluster,
+      fact,
+    );
 }
 
 /** Each line begins with the process id of its worker. */

@@ -4,19 +4,18 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { olderApacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
 import { startDRPCProcess } from "../../e2e/drpc-process.ts";
-import { eventually, freePorts, repositoryRoot } from "../../kit/index.ts";
+import { eventually, freePorts, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { accountOf } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 120_000;
 const sentences = 200;
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const name = "recorded-word-count";
 const exclamation = join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts");
 
-describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped, timeout: 5 * stepMs }, () => {
+describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped }, () => {
   let cluster: ApacheCluster;
   let drpcPorts: readonly string[];
   before(async () => {
@@ -37,11 +36,11 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped, t
     assert.ok((await accountOf(records, sentences)).words > sentences);
     await cluster.run(["rebalance", name, "-w", "0", "-e", "split=1"]);
     const isActive = async () => (await list()).join() === `${name} ACTIVE` || undefined;
-    await eventually(isActive, stepMs, "the end of the rebalance");
+    await eventually(isActive, timeouts.cluster, "the end of the rebalance");
     await using monitor = cluster.command(["monitor", name, "-m", "split", "-i", "1"]);
-    await monitor.line(new RegExp(`^${name}\tsplit\t1\t`, "m"), stepMs);
+    await monitor.line(new RegExp(`^${name}\tsplit\t1\t`, "m"), timeouts.cluster);
     await cluster.run(["kill", name, "-w", "0"]);
-    await eventually(async () => (await list()).length === 0 || undefined, stepMs, "an empty list");
+    await eventually(async () => (await list()).length === 0 || undefined, timeouts.cluster, "an empty list");
   });
 
   test("a function answers", async () => {
@@ -50,7 +49,7 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped, t
     await cluster.run(["submit", "--no-wait", exclamation, "exclamation-drpc", "1"]);
     const place = ['drpc.servers=["127.0.0.1"]', ...drpcPorts].flatMap((conf) => ["--conf", conf]);
     // The call waits for the worker to start.
-    const call = ["drpc", "call", "exclamation", "hello", "--timeout", `${stepMs / 1000 - 10}`];
+    const call = ["drpc", "call", "exclamation", "hello", "--timeout", `${timeouts.cluster / 1000 - 10}`];
     assert.equal((await cluster.run([...call, ...place])).stdout, "hello!\n");
   });
 });

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
-import { eventually, type RunningProcess, repositoryRoot } from "../../kit/index.ts";
-import { type Engine, killHard, linesOf, stepMs } from "./engine.ts";
+import { eventually, type RunningProcess, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { type Engine, killHard, linesOf } from "./engine.ts";
 
 const lab = join(repositoryRoot, "labs", "python");
 const name = "python";
@@ -38,7 +38,7 @@ async function counted(logs: RunningProcess, processes: number): Promise<Life[]>
     lives = livesIn(linesOf(logs, name).map(({ text }) => text));
     return (lives.length === processes && lives.at(-1)?.counts.size === words.length) || undefined;
   };
-  await eventually(isTold, stepMs, `${processes} splitters`).catch((error: Error) =>
+  await eventually(isTold, timeouts.largeCluster, `${processes} splitters`).catch((error: Error) =>
     assert.fail(`${error.message}: ${JSON.stringify(lives.map(({ pid, counts }) => [pid, ...counts]))}`),
   );
   const { counts } = lives.at(-1) as Life;

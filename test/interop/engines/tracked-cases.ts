@@ -6,10 +6,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { eventually, repositoryRoot } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { accountOf } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
-import { type Engine, killHard, stepMs } from "./engine.ts";
+import { type Engine, killHard } from "./engine.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const name = "recorded-word-count";
@@ -27,7 +27,7 @@ export async function survivesKills(engine: Engine): Promise<void> {
   await acked.reach(1, "a first sentence to be acked");
   killHard((await engine.workerPids())[0]);
   await goesOn("sentences to be acked after a worker's end");
-  killHard(await eventually(() => spoutPid(folder), stepMs, "a process with the first spout"));
+  killHard(await eventually(() => spoutPid(folder), timeouts.largeCluster, "a process with the first spout"));
   await goesOn("sentences to be acked after the end of the process with the spout");
 }
 
@@ -38,9 +38,9 @@ export async function isRebalanced(engine: Engine): Promise<void> {
     const [row] = await engine.list();
     return (row?.status === "ACTIVE" && row.workers === 1) || undefined;
   };
-  await eventually(isPlaced, stepMs, "one worker instead of two");
+  await eventually(isPlaced, timeouts.largeCluster, "one worker instead of two");
   await using monitor = engine.lab.start(["monitor", name, "-m", "split", "-i", "1"]);
-  await monitor.line(new RegExp(`^${name}\tsplit\t1\t`), stepMs);
+  await monitor.line(new RegExp(`^${name}\tsplit\t1\t`), timeouts.largeCluster);
   await acked.look();
   await acked.reach(acked.sentences.size + afterwards, "sentences to be acked after the rebalance");
 }
@@ -55,7 +55,7 @@ export async function endsAfterItsWait(engine: Engine): Promise<void> {
   // Apache Storm may replace a worker meanwhile. Then there is none for a moment, but the topology is still listed.
   const isGone = async () => !engine.isApacheStorm || (await engine.list()).length === 0;
   const haveEnded = async () => ((await engine.workerPids()).length === 0 && (await isGone())) || undefined;
-  await eventually(haveEnded, stepMs, "its workers' end");
+  await eventually(haveEnded, timeouts.largeCluster, "its workers' end");
   assert.ok(runtime.clock.monotonicMs() - startMs >= waitSecs * 1000, "its workers ended too early");
   const account = await accountOf(engine.path("records"));
   assert.ok(account.sentences > 3 * afterwards);

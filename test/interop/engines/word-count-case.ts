@@ -5,9 +5,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { WorkerReport } from "../../../src/worker/index.ts";
 import { assertLikeStormUi } from "../../e2e/ui-fields.ts";
-import { eventually, repositoryRoot } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { sentenceOf } from "../../kit/recorded-word-count/text.ts";
-import { type Engine, stepMs } from "./engine.ts";
+import type { Engine } from "./engine.ts";
 
 const lab = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
 const lines = 200;
@@ -26,7 +26,9 @@ export async function countsWords(engine: Engine): Promise<void> {
     seen = countsByTask(engine).reduce((all, counts) => all + sum(counts), 0);
     return seen >= total || undefined;
   };
-  await eventually(isAll, stepMs, "all words").catch((error: Error) => assert.fail(`${error.message}: ${seen}`));
+  await eventually(isAll, timeouts.largeCluster, "all words").catch((error: Error) =>
+    assert.fail(`${error.message}: ${seen}`),
+  );
   await assertLikeStormUi((await engine.run(["open", "--print"])).trim().replace(/\/$/, ""));
   await engine.killTopologies("word-count");
   const tasks = countsByTask(engine).map((counts) => Object.entries(counts));

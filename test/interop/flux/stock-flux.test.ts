@@ -7,13 +7,18 @@ import { apacheStormFluxJars, apacheStormJars } from "../../../scripts/interop/a
 import { loadTopology, topologyToThrift } from "../../../src/code/index.ts";
 import type { ComponentCommon } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { repositoryRoot, startProcess, type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import {
+  repositoryRoot,
+  startProcess,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const folder = join(repositoryRoot, "test", "interop", "flux");
 const filter = join(folder, "test.properties");
 const environment = { STORM_LAB_TEST: "as it is" };
-const stepMs = 180_000;
 
 type Told = Readonly<Record<string, unknown>>;
 
@@ -22,7 +27,7 @@ async function readByStorm(cwd: string, files: readonly string[]): Promise<Reado
   const classPath = `${await apacheStormFluxJars()}/*:${await apacheStormJars()}/*`;
   const words = ["-cp", classPath, join(folder, "stock-flux.java"), filter, ...files];
   await using java = startProcess("java", words, { cwd, env: environment });
-  await java.assertExit(0, stepMs);
+  await java.assertExit(0, timeouts.largeCluster);
   return JSON.parse(java.stdout.trim().split("\n").at(-1) ?? "") as Readonly<Record<string, Told>>;
 }
 

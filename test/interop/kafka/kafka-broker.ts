@@ -2,10 +2,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { mavenJars } from "../../../scripts/interop/maven-jars.ts";
-import { freePorts, type RunningProcess, startProcess } from "../../kit/index.ts";
+import { freePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
 
 const version = "4.1.1";
-const startMs = 120_000;
 /** Any id works, as long as it never changes. */
 const clusterId = "MkU3OEVBNTcwNTJENDM2Qg";
 
@@ -30,7 +29,7 @@ export class KafkaBroker implements AsyncDisposable {
     const broker = new KafkaBroker(folder, join(jars, "*"), port);
     await writeFile(join(folder, "server.properties"), properties(folder, broker.address, controllerPort));
     await using format = broker.#java("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", broker.#config);
-    await format.assertExit(0, startMs);
+    await format.assertExit(0, timeouts.cluster);
     await broker.startAgain().catch(async (error: unknown) => {
       await broker.kill();
       throw error;
@@ -40,7 +39,7 @@ export class KafkaBroker implements AsyncDisposable {
 
   async startAgain(): Promise<void> {
     this.#process = this.#java("kafka.Kafka", this.#config);
-    await this.#process.line(/Kafka Server started/, startMs);
+    await this.#process.line(/Kafka Server started/, timeouts.cluster);
   }
 
   /** Sends SIGKILL. */

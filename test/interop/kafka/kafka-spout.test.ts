@@ -6,13 +6,11 @@ import type { UiAnswers } from "../../../src/client/index.ts";
 import { lagShape, type ShapeType } from "../../../src/client/ui-api/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
 import { clusterHome } from "../../e2e/cluster-processes.ts";
-import { deadline, eventually, temporaryDirectory } from "../../kit/index.ts";
+import { deadline, eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
 
-/** One read lasts over a new start of the broker. */
-const patienceMs = 180_000;
 const compressions = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
 class Words {
@@ -21,7 +19,7 @@ class Words {
 
   constructor(broker: KafkaBroker) {
     this.broker = broker;
-    this.#client = { clientId: "test", bootstrapBrokers: [broker.address], timeout: patienceMs };
+    this.#client = { clientId: "test", bootstrapBrokers: [broker.address], timeout: timeouts.largeCluster };
   }
 
   async create(topic: string, partitions: number): Promise<void> {
@@ -62,8 +60,9 @@ async function read(config: KafkaSpoutConfig, isEnough?: (values: readonly strin
   builder.setBolt("note", note).shuffleGrouping("words");
   await using cluster = new LocalCluster();
   const running = await cluster.submitTopology("read", {}, builder.createTopology());
-  if (isEnough === undefined) await deadline(running.waitForCompletion(), patienceMs, "the end of the topic");
-  else await eventually(async () => isEnough(values) || undefined, patienceMs, "enough records");
+  if (isEnough === undefined)
+    await deadline(running.waitForCompletion(), timeouts.largeCluster, "the end of the topic");
+  else await eventually(async () => isEnough(values) || undefined, timeouts.largeCluster, "enough records");
   await running.kill();
   return values;
 }
@@ -86,7 +85,7 @@ async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void
     // On a busy machine the broker can be too slow.
     return said.words?.errorInfo?.includes("did not answer within") === true ? undefined : said;
   };
-  const answer = await eventually(ask, patienceMs, "the lag");
+  const answer = await eventually(ask, timeouts.largeCluster, "the lag");
   assert.equal(lagShape.fault(answer, "lag"), null);
   assert.deepEqual(Object.keys(answer).sort(), ["away", "words"]);
   assert.match(answer.away?.errorInfo ?? "", /^Unable to get offset lags for kafka/);

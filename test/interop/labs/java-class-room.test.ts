@@ -3,22 +3,21 @@ import assert from "node:assert/strict";
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { clusterHome } from "../../e2e/cluster-processes.ts";
-import { outputOf, startProcess, startStormLab } from "../../kit/index.ts";
+import { outputOf, startProcess, startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 900_000;
 /** The whole proof takes minutes: `npm run soak -- java-labs`. */
 const provesEveryStep = process.env.STORM_LAB_EVERY_STEP === "1";
 
 const settings = (repository: string) => `<settings><localRepository>${repository}</localRepository>
 <mirrors><mirror><id>away</id><mirrorOf>*</mirrorOf><url>https://127.0.0.1:1/</url></mirror></mirrors></settings>`;
 
-describe("a class room that writes Java", { skip: interopSkipped, timeout: 2 * stepMs }, () => {
-  it("builds and runs the labs from a bundle", { timeout: 2 * stepMs }, async () => {
+describe("a class room that writes Java", { skip: interopSkipped }, () => {
+  it("builds and runs the labs from a bundle", async () => {
     await using room = await clusterHome();
     const cwd = room.directory.path;
     const teacher = { cwd, env: { STORM_LAB_HOME: `${cwd}/teacher` } };
-    await outputOf(startStormLab(["bundle", "export", "lab.tar.gz", "--java"], teacher), stepMs);
+    await outputOf(startStormLab(["bundle", "export", "lab.tar.gz", "--java"], teacher), timeouts.test);
 
     await mkdir(`${cwd}/.m2`);
     await writeFile(`${cwd}/.m2/settings.xml`, settings(`${cwd}/repository`));
@@ -27,7 +26,7 @@ describe("a class room that writes Java", { skip: interopSkipped, timeout: 2 * s
       STORM_HOME: undefined,
       MAVEN_OPTS: `${process.env.MAVEN_OPTS ?? ""} -Duser.home=${cwd}`,
     };
-    const typed = (words: string) => outputOf(startStormLab(words.split(" "), { cwd, env }), stepMs);
+    const typed = (words: string) => outputOf(startStormLab(words.split(" "), { cwd, env }), timeouts.test);
     const imported = JSON.parse(await typed("bundle import lab.tar.gz -o json"));
     assert.equal(imported.maven, `${cwd}/repository`);
 
@@ -43,7 +42,8 @@ describe("a class room that writes Java", { skip: interopSkipped, timeout: 2 * s
     }
     assert.match(await typed("lab start"), /mvn -q package/);
     await typed("down --yes");
-    for (const folder of folders) await outputOf(startProcess("mvn", ["-q", "package"], { cwd: folder, env }), stepMs);
+    for (const folder of folders)
+      await outputOf(startProcess("mvn", ["-q", "package"], { cwd: folder, env }), timeouts.test);
     assert.match(
       await typed(`local ${folders[1]}/target/drpc.jar org.example.Exclamation`),
       /Results for 'hello': hello!/,

@@ -10,10 +10,9 @@ import { pythonWith } from "../../../scripts/interop/python-packages.ts";
 import { exitCodes } from "../../../src/base/index.ts";
 import type { UiCurves } from "../../../src/client/index.ts";
 import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
-import { eventually, freePorts, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { assertEvery, eventually, freePorts, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 120_000;
 const caller = { traceId: "4bf92f3577b34da6a3ce929d0e0e4736", spanId: "00f067aa0ba902b7" };
 
 interface Span {
@@ -78,7 +77,7 @@ function traceLike(wanted: string): Promise<Span[]> {
       .join("");
   const find = () =>
     [...Map.groupBy(spansOf(requests), (span) => span.traceId).values()].find((all) => treeOf(all, "") === wanted);
-  return eventually(async () => find(), stepMs, wanted);
+  return eventually(async () => find(), timeouts.cluster, wanted);
 }
 
 async function tracesTuples(): Promise<void> {
@@ -99,7 +98,7 @@ async function tracesTuples(): Promise<void> {
   await writeFile(file, sent.join("\n"));
   const python = await pythonWith("opentelemetry-proto", "1.45.2");
   await using reader = startProcess(python, [join(import.meta.dirname, "read_spans.py"), file]);
-  await reader.assertExit(0, stepMs);
+  await reader.assertExit(0, timeouts.cluster);
   assert.equal(Number(reader.stdout), spansOf(sent).length);
 }
 
@@ -115,7 +114,7 @@ async function linksCalls(): Promise<void> {
     const answer = await (await fetch(url, { headers })).text();
     return (answer === "hi" && spansOf(requests).some(({ name }) => name === "calls ack")) || undefined;
   };
-  await eventually(isAcked, stepMs, "a call that is acked");
+  await eventually(isAcked, timeouts.cluster, "a call that is acked");
   const trace = await traceLike("calls emit[calls ack[]return execute[]]");
   assert.deepEqual(trace.find(({ name }) => name === "calls emit")?.links, [caller]);
 }
@@ -129,7 +128,7 @@ function found(port: number | undefined, query: string): Promise<Record<string, 
     const { data } = (await response.json()) as { data: { result: { metric: Record<string, string> }[] } };
     return data.result.length > 0 ? data.result.map(({ metric }) => metric) : undefined;
   };
-  return eventually(ask, stepMs, query);
+  return eventually(ask, timeouts.cluster, query);
 }
 
 async function hasStormsNames(): Promise<void> {
@@ -167,18 +166,19 @@ async function plots(): Promise<void> {
     Math.max(...tuplesPerSecond.map(Number)),
   ]);
   assert.deepEqual(rates.map(([id]) => id).sort(), ["calls", "count", "return", "split", "spout"]);
-  assert.ok(
-    rates.every(([id, rate]) => id !== "spout" || (Number(rate) > 0 && Number(rate) < 100)),
-    String(rates),
-  );
+  assertEvery(rates, ([id, rate]) => id !== "spout" || (Number(rate) > 0 && Number(rate) < 100), String(rates));
   await lab.run(["kill", "watched", "-w", "5"]);
-  await eventually(async () => (await curves()).marks.find(({ kind }) => kind === "kill"), stepMs, "the mark");
+  await eventually(
+    async () => (await curves()).marks.find(({ kind }) => kind === "kill"),
+    timeouts.cluster,
+    "the mark",
+  );
   const [svg = "", png = ""] = ["a.svg", "a.png"].map((name) => lab.directory.join(name));
   for (const file of [svg, png, png]) await lab.run(["plot", "watched", "--file", file]);
   assert.match(await readFile(svg, "utf8"), />count<.*>Tuples a second<.*\d\d kill </s);
   assert.equal((await readFile(png)).toString("latin1", 1, 4), "PNG");
   await writeFile(svg, "mine");
   await using refused = lab.start(["plot", "watched", "--file", svg]);
-  await refused.assertExit(exitCodes.conflict, stepMs);
+  await refused.assertExit(exitCodes.conflict, timeouts.cluster);
   assert.match(refused.stderr, /SL-FILE-EXISTS/);
 }

@@ -5,9 +5,9 @@ import { basename, join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { streamparseCommands, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
 import { zipFiles } from "../../../src/code/index.ts";
-import { type ClusterHome, clusterHome, commandMs } from "../../e2e/cluster-processes.ts";
+import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
 import { descendantsOf } from "../../e2e/local-runs.ts";
-import { eventually, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { accountOf } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { interopSkipped } from "../interop.ts";
@@ -19,7 +19,6 @@ const strikes = [
   ["recorded_split.py", "recorded_split.js"],
   ["recorded_split.rb", "recorded_pystorm.Split"],
 ];
-const stepMs = 60_000;
 
 describe("other people's components on a cluster", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
@@ -60,7 +59,7 @@ describe("other people's components on a cluster", { skip: interopSkipped }, () 
     const env = { LEIN_ROOT: "1", PYTHONWARNINGS: "ignore" };
     const sparse = async (cwd: string, ...args: string[]): Promise<string> => {
       await using child = startProcess(join(streamparse, "sparse"), args, { cwd, env });
-      await child.assertExit(0, stepMs);
+      await child.assertExit(0, timeouts.command);
       return child.stdout;
     };
     await sparse(lab.directory.path, "quickstart", "wordcount");
@@ -72,20 +71,20 @@ describe("other people's components on a cluster", { skip: interopSkipped }, () 
     // The bolts count on, and the line is soon no more among the last ones.
     const logs = () => lab.run(["logs", "wordcount", "--grep", "counted \\[1,000\\]"]);
     const counted = async () => /counted \[1,000\] words/.test(await logs()) || undefined;
-    await eventually(counted, stepMs, "a thousand words to be counted");
+    await eventually(counted, timeouts.command, "a thousand words to be counted");
     // The command `sparse stats` first asks Leiningen for a version, so the test calls the function behind it.
     const views = '(), ("wordcount",), ("wordcount", "word_spout")';
     const script = `from streamparse.cli.stats import display_stats\nfor view in ${views}: display_stats("prod", *view)`;
     const stats = async () => {
       await using child = startProcess(join(streamparse, "python3"), ["-c", script], { cwd: project, env });
-      await child.assertExit(0, stepMs);
+      await child.assertExit(0, timeouts.command);
       // The tables break long names.
       return /Supervisor summary.*\| count.*\| \[\d+-\d+\] /s.test(child.stdout) || undefined;
     };
-    await eventually(stats, stepMs, "streamparse's tables from the REST API");
+    await eventually(stats, timeouts.command, "streamparse's tables from the REST API");
     await sparse(project, "kill", "--wait", "0");
     const gone = async () => !(await lab.run(["list"])).includes("wordcount") || undefined;
-    await eventually(gone, stepMs, "the end of the topology");
+    await eventually(gone, timeouts.command, "the end of the topology");
   });
 });
 
@@ -100,7 +99,7 @@ async function childWith(lab: ClusterHome, word: string): Promise<number> {
       }
       return undefined;
     },
-    commandMs,
+    timeouts.command,
     `a process that runs ${word}`,
   );
 }

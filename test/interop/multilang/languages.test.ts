@@ -15,7 +15,7 @@ import {
   type StormTopology,
   TopologyBuilder,
 } from "../../../src/index.ts";
-import { eventually, repositoryRoot, type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import { eventually, repositoryRoot, type TemporaryDirectory, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -29,7 +29,6 @@ const sentences = [
 ];
 const words = sentences.flatMap((sentence) => sentence.split(" "));
 const ownComponents = join(repositoryRoot, "test", "interop", "multilang", "resources");
-const stepMs = 60_000;
 /** A child that is silent for this time is killed. The test takes longer, and most children say nothing else. */
 const subprocessTimeoutSecs = 4;
 const ticksAwaited = subprocessTimeoutSecs + 1;
@@ -119,7 +118,7 @@ async function countsIn(language: string, command: Command, ownConf: Conf = {}):
     if (failed !== undefined) throw failed;
     return (ticked() && toldWords() >= words.length && heard.told.length > sentences.length) || undefined;
   };
-  await eventually(done, stepMs, `the counts of ${language}`);
+  await eventually(done, timeouts.command, `the counts of ${language}`);
 
   const expected = Map.groupBy(words, (word) => word);
   assert.deepEqual(

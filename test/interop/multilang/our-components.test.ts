@@ -15,14 +15,13 @@ import { freePorts as freeDRPCPorts, startDRPCProcess } from "../../e2e/drpc-pro
 import { EventReader } from "../../e2e/event-reader.ts";
 import { missingFields, stormUiFields } from "../../e2e/ui-fields.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { eventually, freePorts, repositoryRoot, startStormLab } from "../../kit/index.ts";
+import { eventually, freePorts, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
 import { accountOf } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
 import { workerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 120_000;
 const sentences = 400;
 const perSecond = 200;
 const wordCount = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
@@ -62,10 +61,12 @@ async function untilWhole(look: () => Promise<readonly string[]>, what: string):
     missing = await look();
     return missing.length === 0 || undefined;
   };
-  await eventually(isWhole, stepMs, what).catch((error: Error) => assert.fail(`${error.message}: ${missing}`));
+  await eventually(isWhole, timeouts.cluster, what).catch((error: Error) =>
+    assert.fail(`${error.message}: ${missing}`),
+  );
 }
 
-describe("on Apache Storm", { skip: interopSkipped, timeout: 6 * stepMs }, () => {
+describe("on Apache Storm", { skip: interopSkipped }, () => {
   let cluster: ApacheCluster;
   let drpcPorts: readonly string[];
   before(async () => {
@@ -88,7 +89,7 @@ describe("on Apache Storm", { skip: interopSkipped, timeout: 6 * stepMs }, () =>
     const processes = await components(cluster.home);
     await byWhat();
     const isGone = async () => (await readdir(join(cluster.home, "local", "workers"))).length === 0 || undefined;
-    await eventually(isGone, stepMs, "the worker's end");
+    await eventually(isGone, timeouts.cluster, "the worker's end");
     const left = [...processes.keys()].filter((pid) => existsSync(`/proc/${pid}`));
     assert.deepEqual(left, [], "components outlive it");
   }
@@ -112,7 +113,7 @@ describe("on Apache Storm", { skip: interopSkipped, timeout: 6 * stepMs }, () =>
     const ports = ["--conf", `ui.port=${port}`, "--conf", `logviewer.port=${logviewerPort}`];
     const config = join(cluster.home, "conf", "storm.yaml");
     await using ui = startStormLab(["ui", "--config", config, ...ports], { cwd: cluster.directory.path });
-    await ui.line(/ui runs/, stepMs);
+    await ui.line(/ui runs/, timeouts.cluster);
     const url = `http://127.0.0.1:${port}`;
     await using events = await EventReader.open(`${url}/api/v1/events`);
     const happening = (event: string) => events.until("happening", (data) => data.event === event);
@@ -125,7 +126,7 @@ describe("on Apache Storm", { skip: interopSkipped, timeout: 6 * stepMs }, () =>
       const { bolts } = await client.topology(id);
       return bolts.some(({ boltId, executed }) => boltId === "count" && executed > 0) || undefined;
     };
-    await eventually(counted, stepMs, "what the workers have counted");
+    await eventually(counted, timeouts.cluster, "what the workers have counted");
     for (const [path, fields] of Object.entries(stormUiFields)) {
       const asked = path.replace("ID", id).replace("OWNER", userInfo().username).replace("127.0.0.2", "127.0.0.1");
       // Some fields appear only with a later heartbeat of the workers.
@@ -145,7 +146,7 @@ describe("on Apache Storm", { skip: interopSkipped, timeout: 6 * stepMs }, () =>
     await drpc.ports;
     const place = ["--conf", 'drpc.servers=["127.0.0.1"]', ...drpcPorts.flatMap((port) => ["--conf", port])];
     // The first call waits for the worker to start.
-    const patience = ["--timeout", `${stepMs / 1000 - 10}`];
+    const patience = ["--timeout", `${timeouts.cluster / 1000 - 10}`];
     const call = async (...words: readonly string[]) =>
       (await cluster.run(["drpc", "call", ...words, ...patience, ...place])).stdout.trim();
     await cluster.run(["submit", "--no-wait", join(functions, "exclamation.ts"), "exclamation-drpc", "1"]);
@@ -183,7 +184,7 @@ describe("on Apache Storm", { skip: interopSkipped, timeout: 6 * stepMs }, () =>
     await untilWhole(missing, "every feature");
     using rows = new DatabaseSync(join(folder, "rows.db"), { readOnly: true });
     assert.deepEqual({ ...rows.prepare("SELECT * FROM tuples WHERE round = 0 LIMIT 1").get() }, { round: 0 });
-    await using client = new DRPCClient("127.0.0.1", port, { runtime, timeoutMs: stepMs });
+    await using client = new DRPCClient("127.0.0.1", port, { runtime, timeoutMs: timeouts.cluster });
     assert.equal(await client.execute("capitals", "größe"), "GRÖSSE");
     const errors = await cluster.run(["get-errors", "features"]);
     assert.match(errors.stdout, /told on purpose/);

@@ -10,10 +10,10 @@ import { Nimbus } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";
 import { ZooKeeperProcess } from "../../e2e/zookeeper-process.ts";
-import { eventually, freePort, startProcess, temporaryDirectory, wordCountThrift } from "../../kit/index.ts";
+import { eventually, freePort, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 90_000;
 const host = "127.0.0.1";
 
 test("Apache Storm's nimbus copies our topology's code, and leads it when ours dies", {
@@ -36,7 +36,7 @@ test("Apache Storm's nimbus copies our topology's code, and leads it when ours d
   const storm = await prepareApacheStorm({ folder: folder.join("apache"), ...options });
   const [java = "", ...args] = storm.nimbus;
   await using apache = startProcess(java, args, { cwd: folder.path });
-  await apache.line(/Starting thrift server/, stepMs);
+  await apache.line(/Starting thrift server/, timeouts.command);
   const calls = async <T>(use: (calls: Awaited<ReturnType<typeof connect>>["calls"]) => Promise<T>): Promise<T> => {
     const client = await connect();
     try {
@@ -48,8 +48,10 @@ test("Apache Storm's nimbus copies our topology's code, and leads it when ours d
   const connect = () =>
     eventually(
       () =>
-        connectThrift({ runtime, host, port: thriftPort, service: Nimbus, timeoutMs: stepMs }).catch(() => undefined),
-      stepMs,
+        connectThrift({ runtime, host, port: thriftPort, service: Nimbus, timeoutMs: timeouts.command }).catch(
+          () => undefined,
+        ),
+      timeouts.command,
       "Apache's Thrift port",
     );
 
@@ -66,14 +68,17 @@ test("Apache Storm's nimbus copies our topology's code, and leads it when ours d
   ]);
 
   await first.kill();
-  await apache.line(/Accepting leadership, all active topologies and corresponding dependencies found locally/, stepMs);
+  await apache.line(
+    /Accepting leadership, all active topologies and corresponding dependencies found locally/,
+    timeouts.command,
+  );
   await using again = ours.start();
-  await again.line(/Queued up for leader lock/, stepMs);
+  await again.line(/Queued up for leader lock/, timeouts.command);
   assert.equal((await ours.call(({ getLeader }) => getLeader())).port, thriftPort, "ours sees that Apache's leads");
   await calls(({ deactivate }) => deactivate({ name: "wc" }));
   await apache.kill();
-  await again.line(/Accepting leadership/, stepMs);
+  await again.line(/Accepting leadership/, timeouts.command);
   assert.equal((await ours.call(({ getTopologySummaries }) => getTopologySummaries()))[0]?.status, "INACTIVE");
   await ours.call(({ killTopologyWithOpts }) => killTopologyWithOpts({ name: "wc", options: { wait_secs: 0 } }));
-  await again.line(/Killing topology: wc-/, stepMs);
+  await again.line(/Killing topology: wc-/, timeouts.command);
 });

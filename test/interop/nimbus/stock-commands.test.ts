@@ -9,11 +9,11 @@ import { StormTopology } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";
 import { ZooKeeperProcess } from "../../e2e/zookeeper-process.ts";
-import { eventually, repositoryRoot, startProcess, temporaryDirectory, wordCountThrift } from "../../kit/index.ts";
+import { eventually, repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { interopSkipped } from "../interop.ts";
 import { useClassArchive } from "../shared-storm.ts";
 
-const stepMs = 120_000;
 const payload = "storm:word";
 const proof = { "storm.zookeeper.auth.scheme": "digest", "storm.zookeeper.auth.payload": payload };
 
@@ -27,7 +27,7 @@ async function java(nimbus: NimbusProcess, ...args: string[]): Promise<string> {
   const options = [`nimbus.seeds=["127.0.0.1"]`, `nimbus.thrift.port=${nimbus.port}`].map(encodeURIComponent).join(",");
   const words = ["-Dstorm.conf.file=", `-Dstorm.options=${options}`, `-Dstorm.jar=${nimbus.config}`];
   await using child = startProcess("java", [...words, "-cp", jars, ...args]);
-  const { code } = await child.exit(stepMs);
+  const { code } = await child.exit(timeouts.cluster);
   return `${child.stdout}${child.stderr}exit ${code}`;
 }
 
@@ -71,7 +71,7 @@ test("Storm's list, kill, rebalance and the others work against our nimbus", { s
   assert.match(await run("KillTopology", "wc", "-w", "1"), /Killed topology: wc[\s\S]*exit 0/);
   await eventually(
     async () => /No topologies running/.test(await run("ListTopologies")) || undefined,
-    stepMs,
+    timeouts.cluster,
     "the end of the topology",
   );
 
@@ -92,7 +92,7 @@ async function stateIsReadByStorm(nimbus: NimbusProcess, zooKeeperPort: number, 
     servers: `127.0.0.1:${zooKeeperPort}`,
     root: "/storm",
     sessionTimeoutMs: 10_000,
-    patienceMs: stepMs,
+    patienceMs: timeouts.cluster,
     auth: [{ scheme: "digest", auth: Buffer.from(payload) }],
   };
   await using state = openClusterState(runtime, options);
@@ -112,12 +112,16 @@ async function stateIsReadByStorm(nimbus: NimbusProcess, zooKeeperPort: number, 
     await state.reportError(id, "split", { error: `error ${each}`, error_time_secs: each, host: "host-1", port: 6700 });
   await eventually(
     async () => ((await state.assignment(id))?.executor_node_port.length ?? 0) > 0 || undefined,
-    stepMs,
+    timeouts.cluster,
     "the assignment",
   );
   await nimbus.submit("gone", wordCountThrift());
   await nimbus.call((calls) => calls.killTopologyWithOpts({ name: "gone", options: { wait_secs: 0 } }));
-  await eventually(async () => (await state.topologies()).length === 1 || undefined, stepMs, "one topology alone");
+  await eventually(
+    async () => (await state.topologies()).length === 1 || undefined,
+    timeouts.cluster,
+    "one topology alone",
+  );
   await using reader = startProcess("java", [
     "-cp",
     join(await apacheStormJars(), "*"),
@@ -126,7 +130,7 @@ async function stateIsReadByStorm(nimbus: NimbusProcess, zooKeeperPort: number, 
     history,
     payload,
   ]);
-  await reader.assertExit(0, stepMs);
+  await reader.assertExit(0, timeouts.cluster);
   const said = reader.stdout.split("\n").filter((line) => line.startsWith("# "));
   const fields = (time: number) => `ErrorInfo(error:error ${time}, error_time_secs:${time}, host:host-1, port:6700)`;
   assert.deepEqual(

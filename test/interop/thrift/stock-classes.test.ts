@@ -13,10 +13,9 @@ import {
   NotAliveException,
 } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { eventually, freePort, type RunningProcess, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { eventually, freePort, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 120_000;
 const host = "127.0.0.1";
 
 async function java(program: string, args: readonly string[]): Promise<RunningProcess> {
@@ -87,7 +86,7 @@ test("Apache Storm's NimbusClient and DRPCClient call our servers", { skip: inte
     },
   });
   await using client = await java("stock-client.java", [String(nimbus.port), String(drpc.port)]);
-  await client.assertExit(0, stepMs);
+  await client.assertExit(0, timeouts.cluster);
   assert.deepEqual(
     client.stdout.split("\n").filter((line) => line.startsWith("# ")),
     [
@@ -116,10 +115,13 @@ test("Apache Storm's NimbusClient and DRPCClient call our servers", { skip: inte
 test("our client calls Apache Storm's ThriftServer", { skip: interopSkipped }, async () => {
   const port = await freePort();
   await using server = await java("stock-server.java", [String(port)]);
-  await server.line(/# serving/, stepMs);
+  await server.line(/# serving/, timeouts.cluster);
   const client = await eventually(
-    () => connectThrift({ runtime, host, port, service: DistributedRPC, timeoutMs: stepMs }).catch(() => undefined),
-    stepMs,
+    () =>
+      connectThrift({ runtime, host, port, service: DistributedRPC, timeoutMs: timeouts.cluster }).catch(
+        () => undefined,
+      ),
+    timeouts.cluster,
     "its port",
   );
   const { execute } = client.calls;

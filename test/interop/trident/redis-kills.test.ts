@@ -2,7 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
 import { countUnderKills } from "../../e2e/trident-kills.ts";
-import { freePort, temporaryDirectory } from "../../kit/index.ts";
+import { freePort, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { RedisServer } from "../databases/redis-server.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -10,7 +10,7 @@ const seconds = Number(process.env.STORM_LAB_TRIDENT_KILL_SECONDS ?? 15);
 
 test("every word counts once, though the database dies, too", {
   skip: interopSkipped,
-  timeout: seconds * 2000 + 300_000,
+  timeout: seconds * 2000 + timeouts.job,
 }, async (context) => {
   await using directory = await temporaryDirectory();
   await mkdir(directory.join("redis"));

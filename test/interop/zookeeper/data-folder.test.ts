@@ -8,8 +8,8 @@ import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { type ContractEnsemble, tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
-import { runtime, stepMs } from "../../contract/zookeeper/world.ts";
-import { freePort, temporaryDirectory } from "../../kit/index.ts";
+import { runtime } from "../../contract/zookeeper/world.ts";
+import { freePort, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 interface Place {
@@ -79,7 +79,7 @@ async function move(from: Start, to: Start, config: readonly string[]): Promise<
   const client = openZooKeeper(runtime, {
     servers: `127.0.0.1:${port}`,
     sessionTimeoutMs: 30_000,
-    patienceMs: stepMs,
+    patienceMs: timeouts.response,
     auth,
   });
   let servers = await from(place);
@@ -95,7 +95,7 @@ async function move(from: Start, to: Start, config: readonly string[]): Promise<
       await fill(client, `/again-${index}`);
     }
     await client.close();
-    const other = openZooKeeper(runtime, { servers: `127.0.0.1:${port}`, patienceMs: stepMs, auth });
+    const other = openZooKeeper(runtime, { servers: `127.0.0.1:${port}`, patienceMs: timeouts.response, auth });
     assert.equal(await other.exists("/first/ephemeral"), null);
     await other.close();
   } finally {

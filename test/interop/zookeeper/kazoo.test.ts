@@ -7,15 +7,13 @@ import { olderApacheZooKeeperVersion } from "../../../scripts/interop/apache-zoo
 import { kazooPython } from "../../../scripts/interop/kazoo.ts";
 import { tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
-import { repositoryRoot, startProcess } from "../../kit/index.ts";
+import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-
-const workDeadlineMs = 120_000;
 
 async function work(python: string, servers: string): Promise<string> {
   const script = join(repositoryRoot, "test", "interop", "zookeeper", "kazoo-work.py");
   await using child = startProcess(python, [script, servers]);
-  await child.assertExit(0, workDeadlineMs);
+  await child.assertExit(0, timeouts.cluster);
   return child.stdout;
 }
 

@@ -12,10 +12,9 @@ import { adminServerJars } from "../../../scripts/interop/apache-zookeeper-jars.
 import { type ServerMode, serverMode } from "../../../scripts/interop/four-letter-word.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { eventually, freePorts, type RunningProcess, repositoryRoot, startProcess } from "../../kit/index.ts";
+import { eventually, freePorts, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const serveMs = 40_000;
 const writesPerStep = 25;
 
 interface Member {
@@ -71,7 +70,7 @@ class MixedEnsemble implements AsyncDisposable {
           const leader = modes.indexOf("leader");
           return modes.includes(null) || leader < 0 ? undefined : members[leader];
         },
-        serveMs,
+        timeouts.process,
         `servers ${members.map(({ id }) => id)} to serve`,
       );
     } catch (error) {
@@ -124,7 +123,7 @@ async function write(client: ZooKeeperClient, path: string): Promise<void> {
         () => true,
         (error: { readonly code?: string }) => (error.code === "SL-ZK-NODE-EXISTS" ? true : undefined),
       ),
-    serveMs,
+    timeouts.process,
     `${path} to be written`,
   );
 }
@@ -178,7 +177,7 @@ async function adminAnswers(leader: Member["kind"]): Promise<unknown[]> {
   await write(client, "/data");
   const ask = (name: string) => {
     const answer = () => fetch(`http://127.0.0.1:${port}/commands/${name}`).then((response) => response.json());
-    return eventually(() => answer().catch(() => undefined), serveMs, `an answer to ${name}`);
+    return eventually(() => answer().catch(() => undefined), timeouts.process, `an answer to ${name}`);
   };
   return [await ask("stats"), await ask("connections"), await ask("observers")];
 }
@@ -198,7 +197,7 @@ function shapeOf(value: unknown): unknown {
 }
 
 describe("a mixed ensemble", { skip: interopSkipped }, () => {
-  it("answers /commands/stats, connections and observers with the same fields", { timeout: 600_000 }, async () => {
+  it("answers /commands/stats, connections and observers with the same fields", async () => {
     const theirs = await adminAnswers("Apache's");
     const ours = await adminAnswers("ours");
     assert.deepEqual(ours.map(shapeOf), theirs.map(shapeOf));
@@ -207,7 +206,9 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
   });
 
   for (const ourId of [3, 1, 2]) {
-    it(`survives the loss of each member in turn, with ours as server ${ourId}`, { timeout: 300_000 }, async () => {
+    it(`survives the loss of each member in turn, with ours as server ${ourId}`, {
+      timeout: timeouts.job,
+    }, async () => {
       await using ensemble = await prepare(ourId);
       for (const member of ensemble.members) member.start();
       await ensemble.serving();
@@ -236,7 +237,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
     });
 
     it(`starts again as a whole, and fills an emptied member, with ours as server ${ourId}`, {
-      timeout: 300_000,
+      timeout: timeouts.job,
     }, async () => {
       await using ensemble = await prepare(ourId);
       for (const member of ensemble.members) member.start();
@@ -261,7 +262,9 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
 
   // Server 3 leads at first. So an Apache leader first makes storm-lab's server truncate its log, then the other way round.
   for (const ourId of [3, 2]) {
-    it(`cuts what the lost leader alone had, with ours as server ${ourId}`, { timeout: 300_000 }, async (context) => {
+    it(`cuts what the lost leader alone had, with ours as server ${ourId}`, {
+      timeout: timeouts.job,
+    }, async (context) => {
       await using ensemble = await prepare(ourId);
       for (const member of ensemble.members) member.start();
       const leader = await ensemble.serving();
@@ -280,7 +283,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
       await Promise.all(killing);
       await eventually(
         async () => (await ensemble.modes([leader]))[0] === null || undefined,
-        serveMs,
+        timeouts.process,
         "the leader to give up",
       );
       await leader.kill();

@@ -11,10 +11,16 @@ import { Nimbus, NotAliveException } from "../../../src/wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { eventually, freePort, type RunningProcess, startProcess, temporaryDirectory } from "../../kit/index.ts";
+import {
+  eventually,
+  freePort,
+  type RunningProcess,
+  startProcess,
+  temporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-const stepMs = 60_000;
 /** The session must outlast an election, and the pauses of up to two seconds between the tries of Apache's client. */
 const sessionTimeoutMs = 8000;
 /** Storm's configuration has several hosts but only one port. So each server listens on that port of a loopback address of its own. */
@@ -29,8 +35,8 @@ async function names(client: ZooKeeperClient, path: string): Promise<string[]> {
 async function answersOurCalls(port: number): Promise<void> {
   const host = hosts[0];
   const client = await eventually(
-    () => connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: stepMs }).catch(() => undefined),
-    stepMs,
+    () => connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: timeouts.command }).catch(() => undefined),
+    timeouts.command,
     "nimbus' Thrift port",
   );
   const { calls } = client;
@@ -50,7 +56,7 @@ test("Apache Storm's nimbus leads, survives ours, and is succeeded", { skip: int
   const clientPorts = hosts.map(() => port);
   const ours = await startOurs(3, { clientHosts: hosts, clientPorts });
   const servers = hosts.map((host) => `${host}:${port}`).join(",");
-  const client = openZooKeeper(runtime, { servers, patienceMs: stepMs });
+  const client = openZooKeeper(runtime, { servers, patienceMs: timeouts.command });
   const nimbus = async (hostName: string, thriftPort: number): Promise<RunningProcess> => {
     const folder = directory.join(hostName);
     const options = { zooKeeperHosts: hosts, zooKeeperPort: port, sessionTimeoutMs, hostName, thriftPort };
@@ -60,8 +66,8 @@ test("Apache Storm's nimbus leads, survives ours, and is succeeded", { skip: int
   try {
     const thriftPort = await freePort();
     await using first = await nimbus("127.0.0.1", thriftPort);
-    await first.line(/gained leadership/, stepMs);
-    await first.line(/Starting thrift server/, stepMs);
+    await first.line(/gained leadership/, timeouts.command);
+    await first.line(/Starting thrift server/, timeouts.command);
     await answersOurCalls(thriftPort);
     const made = [
       "assignments",
@@ -76,13 +82,13 @@ test("Apache Storm's nimbus leads, survives ours, and is succeeded", { skip: int
     const found = await names(client, "/storm");
     for (const name of made) assert.ok(found.includes(name), `${name} in ${found}`);
     await using second = await nimbus("localhost", await freePort());
-    await second.line(/Starting thrift server/, stepMs);
+    await second.line(/Starting thrift server/, timeouts.command);
     const both = await eventually(
       async () => {
         const list = await names(client, "/storm/nimbuses");
         return list.length === 2 ? list : undefined;
       },
-      stepMs,
+      timeouts.command,
       "two nimbuses",
     );
     assert.equal((await names(client, "/storm/leader-lock")).length, 2);
@@ -97,7 +103,7 @@ test("Apache Storm's nimbus leads, survives ours, and is succeeded", { skip: int
     assert.equal((await client.exists(`/storm/nimbuses/${both[0]}`))?.ephemeralOwner, session);
     assert.ok(!second.stdout.includes("gained leadership"), "the first one led all the time");
     await first.kill();
-    await second.line(/gained leadership/, stepMs);
+    await second.line(/gained leadership/, timeouts.command);
     assert.equal((await names(client, "/storm/leader-lock")).length, 1);
   } finally {
     await client.close();

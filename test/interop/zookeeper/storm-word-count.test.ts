@@ -15,15 +15,19 @@ import { Nimbus } from "../../../src/wire/thrift/index.ts";
 import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { eventually, freePorts, type RunningProcess, startProcess, temporaryDirectory } from "../../kit/index.ts";
+import {
+  eventually,
+  freePorts,
+  type RunningProcess,
+  startProcess,
+  temporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 import { endingWorkers, workerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
 import { useClassArchive } from "../shared-storm.ts";
 import { wordCountJar } from "../word-count-jar.ts";
 
-/** The limit for each step. Three JVMs start on a machine that may be busy. */
-const stepMs = 120_000;
-const wholeMs = 600_000;
 const sessionTimeoutMs = 8000;
 const hosts = ["127.0.0.1", "127.0.0.2", "127.0.0.3"] as const;
 const lines = 2000;
@@ -64,7 +68,7 @@ function start([program = "", ...args]: readonly string[], cwd: string): Running
 
 async function command(words: readonly string[], cwd: string): Promise<string> {
   await using child = start(words, cwd);
-  await child.assertExit(0, stepMs);
+  await child.assertExit(0, timeouts.cluster);
   return child.stdout + child.stderr;
 }
 
@@ -81,7 +85,13 @@ async function ackedInZooKeeper(state: ClusterState, id: string, port: number): 
 
 /** Uses storm-lab's own client for Storm's Thrift. */
 async function killTopology(port: number, name: string): Promise<void> {
-  const client = await connectThrift({ runtime, host: "127.0.0.1", port, service: Nimbus, timeoutMs: stepMs });
+  const client = await connectThrift({
+    runtime,
+    host: "127.0.0.1",
+    port,
+    service: Nimbus,
+    timeoutMs: timeouts.cluster,
+  });
   try {
     await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 1 } });
   } finally {
@@ -106,7 +116,7 @@ async function finalCounts(folder: string): Promise<Map<string, number>> {
       const found = await countsIn(folder);
       return [...found.values()].reduce((sum, count) => sum + count, 0) >= words ? found : undefined;
     },
-    stepMs,
+    timeouts.cluster,
     "the counts of the last words",
   );
 }
@@ -120,15 +130,12 @@ async function compareWithZooKeeper(state: ClusterState, port: number): Promise<
   assert.equal((await state.assignment(id))?.executor_node_port?.length, 6, "one spout, four bolts, an acker");
   await eventually(
     async () => ((await ackedInZooKeeper(state, id, port)) === lines ? true : undefined),
-    stepMs,
+    timeouts.cluster,
     `${lines} acks in the worker's beat`,
   );
 }
 
-test("Apache Storm counts words while our ensemble loses its leader", {
-  skip: interopSkipped,
-  timeout: wholeMs,
-}, async () => {
+test("Apache Storm counts words while our ensemble loses its leader", { skip: interopSkipped }, async () => {
   await useClassArchive();
   await using directory = await temporaryDirectory();
   const [zooKeeperPort = 0, thriftPort = 0, supervisorPort = 0, slot = 0] = await freePorts(4);
@@ -138,7 +145,7 @@ test("Apache Storm counts words while our ensemble loses its leader", {
   const jar = await wordCountJar(directory.path);
   const ours = await startOurs(3, { clientHosts: hosts, clientPorts: hosts.map(() => zooKeeperPort) });
   const servers = hosts.map((host) => `${host}:${zooKeeperPort}`).join(",");
-  const state = openClusterState(runtime, { servers, root: "/storm", sessionTimeoutMs, patienceMs: stepMs });
+  const state = openClusterState(runtime, { servers, root: "/storm", sessionTimeoutMs, patienceMs: timeouts.cluster });
   const storm = await prepareApacheStorm({
     folder: home,
     zooKeeperHosts: hosts,
@@ -159,17 +166,25 @@ test("Apache Storm counts words while our ensemble loses its leader", {
   try {
     await using _workers = endingWorkers(home);
     await using nimbus = start(storm.nimbus, directory.path);
-    await nimbus.line(/gained leadership/, stepMs);
+    await nimbus.line(/gained leadership/, timeouts.cluster);
     await using supervisor = start(storm.supervisor, directory.path);
-    await supervisor.line(/Starting supervisor with id/, stepMs);
+    await supervisor.line(/Starting supervisor with id/, timeouts.cluster);
     const submitted = await command(storm.submit(jar, "WordCount", ["words", results, `${lines}`, `${pauseMs}`]), home);
     assert.match(submitted, /Finished submitting topology: words/);
 
-    await eventually(async () => ((await spoutIn(results))[1] ?? 0) > 0 || undefined, stepMs, "the first acks");
+    await eventually(
+      async () => ((await spoutIn(results))[1] ?? 0) > 0 || undefined,
+      timeouts.cluster,
+      "the first acks",
+    );
     const before = await workerPids(home);
     assert.equal(before.length, 1);
     await loseLeader(ours, zooKeeperPort, results);
-    await eventually(async () => (await spoutIn(results))[1] === lines || undefined, stepMs, "every line's ack");
+    await eventually(
+      async () => (await spoutIn(results))[1] === lines || undefined,
+      timeouts.cluster,
+      "every line's ack",
+    );
     assert.deepEqual(await spoutIn(results), [lines, lines, 0]);
     assert.deepEqual(await finalCounts(results), expectedCounts());
     assert.deepEqual(await workerPids(home), before, "the same worker all the time");
@@ -178,10 +193,11 @@ test("Apache Storm counts words while our ensemble loses its leader", {
     await killTopology(thriftPort, "words");
     await eventually(
       async () => (await state.topologies()).length + (await state.assignments()).length === 0 || undefined,
-      stepMs,
+      timeouts.cluster,
       "the killed topology's nodes to go",
     );
-    await eventually(async () => (await workerPids(home)).length === 0 || undefined, stepMs, "the worker's end");
+    const hasEnded = async () => (await workerPids(home)).length === 0 || undefined;
+    await eventually(hasEnded, timeouts.cluster, "the worker's end");
   } finally {
     await state.close();
     await ours.stop();

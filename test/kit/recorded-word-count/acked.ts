@@ -1,9 +1,9 @@
 /** Reads from the spouts' records which sentences of a recorded word count are acked. */
+
 import { open } from "node:fs/promises";
 import { join } from "node:path";
+import { timeouts } from "../timeouts.ts";
 import { eventually } from "../waiting.ts";
-
-const recoveryMs = 120_000;
 
 export class Acked {
   readonly sentences = new Set<number>();
@@ -35,6 +35,6 @@ export class Acked {
       await this.look();
       return this.sentences.size >= count ? true : undefined;
     };
-    await eventually(reached, recoveryMs, what);
+    await eventually(reached, timeouts.cluster, what);
   }
 }

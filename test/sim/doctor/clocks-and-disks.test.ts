@@ -8,9 +8,9 @@ import { checkServices } from "../../../src/doctor/storm/service-checks.ts";
 import { serviceFacts } from "../../../src/doctor/storm/service-facts.ts";
 import { checkServers } from "../../../src/doctor/zookeeper/server-checks.ts";
 import { serverFacts } from "../../../src/doctor/zookeeper/server-facts.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { openClusterState } from "../../../src/state/index.ts";
 import { loadZooKeeperServer, openZooKeeper } from "../../../src/zookeeper/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 
 const skewMs = 60_000;
 const root = "/storm";

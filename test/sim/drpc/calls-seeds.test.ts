@@ -5,7 +5,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { seeds } from "../../kit/index.ts";
+import { assertEvery, seeds } from "../../kit/index.ts";
 import { runSeed, type Sight } from "./drpc-world.ts";
 import { type ServerKind, serverKinds } from "./server-kinds.ts";
 
@@ -27,10 +27,7 @@ it("each call ends once, rightly and in time, whoever dies", async (context) => 
     for (const name of Object.keys(all) as (keyof typeof all)[]) all[name] += counts[name];
   }
   context.diagnostic(JSON.stringify(all));
-  assert.ok(
-    Object.values(all).every((count) => count > 0),
-    JSON.stringify(all),
-  );
+  assertEvery(Object.values(all), (count) => count > 0, JSON.stringify(all));
 });
 
 describe("a server with a bug is found out:", () => {

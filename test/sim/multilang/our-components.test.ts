@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { ShellBolt, ShellSpout, TopologyBuilder } from "../../../src/index.ts";
 import type { AnyComponent } from "../../../src/topology/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { assertEvery, seeds } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt, bolt } from "../../kit/scripted-components.ts";
 import { componentProgram } from "../../unit/multilang/child/worker-side.ts";
@@ -88,10 +88,7 @@ describe("a topology whose processes are our own components", () => {
     for (const seed of seeds({ smoke: 5 })) {
       const { copies } = await run(seed, [10 + (seed % 50), 200 + (seed % 90)]);
       assert.equal(copies.size, items.length, `seed ${seed}`);
-      assert.ok(
-        [...copies.values()].every((count) => count >= 2),
-        `seed ${seed}`,
-      );
+      assertEvery([...copies.values()], (count) => count >= 2, `seed ${seed}`);
     }
   });
 });

@@ -1,7 +1,7 @@
 /** Checks that a supervisor which was often away is avoided until its slots are needed, as in Storm's BlacklistScheduler. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { wordCountThrift } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { Stage } from "./stage.ts";
 
 describe("a supervisor that was missing in too many rounds", () => {

@@ -4,7 +4,8 @@ import { describe, it } from "node:test";
 import { SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { BlobFiles } from "../../../src/nimbus/blobs/blob-files.ts";
 import { BlobChecksum } from "../../../src/state/index.ts";
-import { seeds, wordCountThrift } from "../../kit/index.ts";
+import { seeds } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { Stage } from "./stage.ts";
 
 const meta = { acl: [{ type: "OTHER" as const, name: "", access: 7 }], replication_factor: 1 };

@@ -6,7 +6,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../src/base/index.ts";
 import { AlreadyAliveException, NotAliveException } from "../../../src/wire/thrift/index.ts";
-import { seeds, wordCountThrift } from "../../kit/index.ts";
+import { seeds } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { Stage, submit } from "./stage.ts";
 import { Watchman } from "./watchman.ts";
 

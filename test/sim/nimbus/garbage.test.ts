@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { unreadableNodes } from "../../../src/state/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
-import { wordCountThrift as wordCount } from "../../kit/index.ts";
+import { wordCountThrift as wordCount } from "../../kit/word-count-thrift.ts";
 import { Stage } from "./stage.ts";
 
 interface Case {

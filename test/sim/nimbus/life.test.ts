@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StormLabError } from "../../../src/base/index.ts";
 import type { LeaderWrites } from "../../../src/state/index.ts";
-import { wordCountThrift as wordCount } from "../../kit/index.ts";
+import { wordCountThrift as wordCount } from "../../kit/word-count-thrift.ts";
 import { paceConf, Stage } from "./stage.ts";
 
 async function started(seed: number, supervisors = 2): Promise<Stage> {

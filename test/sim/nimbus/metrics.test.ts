@@ -1,9 +1,11 @@
 /** Tests a nimbus' metrics for Prometheus: its calls and, on the leader, the cluster and the counts of the workers. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ExecutorStats } from "../../../src/wire/thrift/index.ts";
-import { wordCountThrift } from "../../kit/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { scrapeMetrics, sumOf } from "../../kit/prometheus.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { Stage } from "./stage.ts";
 
 const port = 7010;
@@ -123,7 +125,7 @@ describe("nimbus' metrics", () => {
     assert.deepEqual([seen("workers", { topology: name }), seen("executors", { topology: name })], [1, 6]);
     assert.equal(sumOf(told, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
     const names = [...told.values()].flatMap(({ samples }) => samples.map(({ labels }) => labels.component ?? ""));
-    assert.ok(names.every((component) => !component.startsWith("__")));
+    assertEvery(names, (component) => !component.startsWith("__"));
     await beat(2);
     assert.equal(sumOf(await scrape(stage), "storm_topology_executed_total", count), 8000);
   });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { writeJson } from "../../../src/base/index.ts";
 import type { ExecutorStats } from "../../../src/wire/thrift/index.ts";
-import { wordCountThrift } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { Stage } from "./stage.ts";
 
 const input = { componentId: "split", streamId: "default" };

@@ -9,6 +9,7 @@ import {
 import { StormConf } from "../../../src/conf/index.ts";
 import { type RunningNimbus, startNimbus } from "../../../src/nimbus/index.ts";
 import { connectThrift, serveThrift, type ThriftClient } from "../../../src/rpc/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { type ClusterState, openClusterState } from "../../../src/state/index.ts";
 import {
   type Assignment,
@@ -18,7 +19,6 @@ import {
   Supervisor,
   type SupervisorWorkerHeartbeat,
 } from "../../../src/wire/thrift/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 
 const nimbusPort = 6627;
 const supervisorPort = 6628;

@@ -2,11 +2,13 @@
  * Tests the limits for a client: frames, unread answers, silence and connections. A client that exceeds one is disconnected, and the others
  * go on.
  */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { IncomingCall } from "../../../src/rpc/incoming-call.ts";
 import type { ServerLimits, ThriftClient } from "../../../src/rpc/index.ts";
 import { DistributedRPC } from "../../../src/wire/thrift/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { frameOf, type RawLine, Stage } from "../../unit/rpc/stage.ts";
 
 type Methods = typeof DistributedRPC.methods;
@@ -64,9 +66,9 @@ describe("a Thrift server", () => {
     }
     const silent = await stage.dial();
     await stage.world.run({ forMs: 5900 });
-    assert.ok(lines.every(({ isClosed }) => !isClosed));
+    assertEvery(lines, ({ isClosed }) => !isClosed);
     await stage.world.run({ forMs: 2200 });
-    assert.ok(lines.every(({ isClosed }) => isClosed));
+    assertEvery(lines, ({ isClosed }) => isClosed);
     assert.equal(silent.isClosed, false, "who has begun nothing may stay");
     assert.match(stage.warnings.join("\n"), /began a frame and does not end it/);
     await goesOn(stage, other);

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { isStormLabError, SimulatedWorld } from "../../../src/base/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import {
   type ClusterState,
   type Following,
@@ -15,7 +16,6 @@ import {
 } from "../../../src/state/index.ts";
 import { type Assignment, type ErrorInfo, StormBase, type SupervisorInfo } from "../../../src/wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 
 const sessionTimeoutMs = 2000;
 const storm: StormBase = { name: "wc", status: "ACTIVE", num_workers: 2, component_executors: new Map([["split", 4]]) };

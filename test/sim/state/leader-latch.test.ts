@@ -10,10 +10,11 @@ import {
   type SimulatedProcess,
   SimulatedWorld,
 } from "../../../src/base/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { joinLeaderLatch, type LeaderLatch, type Leadership } from "../../../src/state/leader-latch.ts";
 import { Znodes } from "../../../src/state/znodes.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { SimulatedZooKeeper, seeds } from "../../kit/index.ts";
+import { seeds } from "../../kit/index.ts";
 
 const path = "/storm/leader-lock";
 const sessionTimeoutMs = 2000;

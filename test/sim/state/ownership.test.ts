@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError, SimulatedWorld } from "../../../src/base/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { type Leadership, openClusterState, topologyLogin } from "../../../src/state/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 
 const auth = [{ scheme: "digest", auth: Buffer.from("storm:word") }];
 

@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must, SimulatedWorld } from "../../../src/base/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { TransactionalZnodes } from "../../../src/state/index.ts";
 import { MemoryTransactionalState, type TransactionalState } from "../../../src/topology/index.ts";
-import { SimulatedZooKeeper, seeds } from "../../kit/index.ts";
+import { seeds } from "../../kit/index.ts";
 
 async function holds(state: TransactionalState): Promise<void> {
   assert.equal(await state.get("words/coordinator"), null);

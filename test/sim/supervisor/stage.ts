@@ -3,6 +3,7 @@ import { gzipSync } from "node:zlib";
 import { NetError, type Runtime, type SimulatedProcess, SimulatedWorld } from "../../../src/base/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
 import { connectThrift, serveThrift } from "../../../src/rpc/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { BlobChecksum, type ClusterState, LocalState, openClusterState } from "../../../src/state/index.ts";
 import { startSupervisor } from "../../../src/supervisor/index.ts";
 import {
@@ -14,7 +15,7 @@ import {
   Supervisor,
   type SupervisorWorkerHeartbeats,
 } from "../../../src/wire/thrift/index.ts";
-import { SimulatedZooKeeper, wordCountThrift } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 
 const nimbusHost = "nimbus";
 export const ports = [6700, 6701, 6702] as const;

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { type ClusterState, type Leadership, openClusterState } from "../../../src/state/index.ts";
 import { ClusterWatch } from "../../../src/ui/events/cluster-watch.ts";
 import { eventText, streamStart } from "../../../src/ui/events/event-stream.ts";
 import type { Assignment, StormBase } from "../../../src/wire/thrift/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 
 const id = "wc-1-1";
 const base: StormBase = { name: "wc", status: "ACTIVE", num_workers: 1, component_executors: new Map([["split", 2]]) };

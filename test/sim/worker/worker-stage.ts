@@ -7,12 +7,12 @@ import {
   type StormLabError,
 } from "../../../src/base/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { LocalState, localStateKeys, NodePlaces } from "../../../src/state/index.ts";
 import type { Conf, StormTopology } from "../../../src/topology/index.ts";
 import { LSWorkerHeartbeat } from "../../../src/wire/thrift/index.ts";
 import { ClusterWorker, WorkerLog } from "../../../src/worker/cluster/index.ts";
 import { ExecutorThread } from "../../../src/worker/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 import { type Placed, ScriptedNimbus, topologyFiles } from "../../kit/scripted-nimbus.ts";
 
 /** The classroom's pace, and a short ZooKeeper session, so that tests need not wait long for its end. */

@@ -1,9 +1,11 @@
 /** Checks that observers see and serve everything, but have no vote. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
 import { runAdminCommand } from "../../../src/zookeeper/server/admin/admin-commands.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { SimulatedEnsemble } from "./ensemble.ts";
 
 async function observed(seed: number) {
@@ -54,10 +56,10 @@ describe("an ensemble with observers", () => {
     const seen = before.observers as { sid: number; requests: number; packets_sent: number }[];
     assert.deepEqual(seen.map(({ sid }) => sid).sort(), [4, 5]);
     assert.ok(seen.some(({ sid, requests }) => sid === 4 && requests > 0));
-    assert.ok(seen.every(({ packets_sent }) => packets_sent > 0));
+    assertEvery(seen, ({ packets_sent }) => packets_sent > 0);
     await ask("observer_connection_stat_reset");
     const after = (await ask("observers")).observers as { requests: number; last_zxid: number }[];
-    assert.ok(after.every(({ requests, last_zxid }) => requests === 0 && last_zxid === -1));
+    assertEvery(after, ({ requests, last_zxid }) => requests === 0 && last_zxid === -1);
     const follower = ensemble.members.find(({ server }) => server?.role?.mode === "follower")?.server;
     assert.ok(follower);
     const ofFollower = await world.finish(runAdminCommand(follower, "obsr", ""), { what: "obsr", deadlineMs: 1000 });

@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { it } from "node:test";
-import { repositoryRoot, startProcess } from "../../kit/index.ts";
+import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 
-const timeoutMs = 20_000;
 const base = join(repositoryRoot, "src", "base", "index.ts");
 const program = `
   const { realRuntime, shortageOf } = await import(${JSON.stringify(base)});
@@ -22,7 +21,7 @@ it("a process without a file left says so once, and takes nobody for dead", {
 }, async () => {
   const words = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];
   await using child = startProcess("sh", ["-c", 'ulimit -n 100 && exec "$0" "$@"', process.execPath, ...words]);
-  await child.assertExit(0, timeoutMs);
+  await child.assertExit(0, timeouts.response);
   const { told, codes, is } = JSON.parse(child.stdout) as { told: string[]; codes: string[]; is: boolean };
   assert.deepEqual(codes, ["SL-OPEN-FILES", "SL-OPEN-FILES"]);
   assert.equal(is, true);

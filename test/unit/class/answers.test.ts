@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import { studentsMax } from "../../../labs/class/answers.ts";
 import { answersOf, ClassBook } from "../../../labs/class/index.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 
 const me = { v: 1, id: "00112233445566aa", key: "secret" };
 const other = { ...me, id: "00112233445566bb" };
@@ -149,7 +150,7 @@ describe("a class that is asked", () => {
           [3, "fault"],
         ],
       );
-      assert.ok(notes.every(({ ageMs }) => ageMs >= 0 && ageMs < 1000));
+      assertEvery(notes, ({ ageMs }) => ageMs >= 0 && ageMs < 1000);
       assert.deepEqual((await ask(events(0, [], { note: heard.note }))).notes, []);
       await book.say({ kind: "remove", student: me.id });
       assert.equal((await ask(events(0, []))).why, "unknown");

@@ -1,7 +1,7 @@
 /** Tests that printed lines are caught whole, and that the streams write again afterwards. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { startProcess } from "../../kit/index.ts";
+import { startProcess, timeouts } from "../../kit/index.ts";
 
 /** The program runs in a process of its own, because the output of the test runner must stay untouched. */
 const program = `
@@ -23,7 +23,7 @@ describe("printed lines", () => {
   it("come line by line, characters whole, and the streams write again afterwards", async () => {
     const args = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];
     await using child = startProcess(process.execPath, args, { cwd: new URL("../../..", import.meta.url).pathname });
-    await child.assertExit(0, 20_000);
+    await child.assertExit(0, timeouts.response);
     assert.deepEqual(JSON.parse(child.stdout), [
       ["stdout", "one"],
       ["stdout", "two 2"],

@@ -3,9 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { repositoryRoot, startProcess, temporaryDirectory } from "../../kit/index.ts";
-
-const timeoutMs = 20_000;
+import { repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
 
 describe("the last resort", () => {
   const faults: [what: string, body: string, shown: string, exitCode?: number][] = [
@@ -57,7 +55,7 @@ describe("the last resort", () => {
          ${body}`,
       );
       await using child = startProcess(process.execPath, [dir.join("program.mjs")]);
-      await child.assertExit(exitCode, timeoutMs);
+      await child.assertExit(exitCode, timeouts.response);
       assert.equal(child.stdout, shown);
     });
   }

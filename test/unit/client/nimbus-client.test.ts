@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import { isStormLabError, StormLabError } from "../../../src/base/index.ts";
 import { downloadBlob, uploadFile } from "../../../src/client/index.ts";
 import { NotAliveException } from "../../../src/wire/thrift/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { Nimbuses } from "./nimbuses.ts";
 
 const noRetry = { retryTimes: 0 };
@@ -72,10 +73,7 @@ describe("a leader that cannot be found", () => {
     assert.match(error.why, /^n1:6627 does not know who leads .*; nothing answers at down:6627 \(E/);
     assert.equal(error.exitCode, 4);
     assert.equal(delays.length, 5, "storm.nimbus.retry.times");
-    assert.ok(
-      delays.every((delay, index) => delay >= 2000 + 2 ** index && delay < 2000 + 2 ** (index + 1)),
-      `${delays}`,
-    );
+    assertEvery(delays, (delay, index) => delay >= 2000 + 2 ** index && delay < 2000 + 2 ** (index + 1), `${delays}`);
     assert.equal(world.called.length, 6);
   });
 

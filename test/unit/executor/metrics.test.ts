@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { componentMetrics, type TaskMetrics } from "../../../src/executor/metrics.ts";
 import { addLatency, InputStats, meanMs, noLatency, quantileMs, Sampler } from "../../../src/executor/stats.ts";
 import { TopologyBuilder } from "../../../src/topology/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
@@ -110,7 +111,10 @@ describe("durations", () => {
       assert.equal(hits.length, 1);
     }
     const each = new Sampler(1, () => 0);
-    assert.ok(Array.from({ length: 30 }, () => each.hit()).every(Boolean));
+    assertEvery(
+      Array.from({ length: 30 }, () => each.hit()),
+      Boolean,
+    );
   });
 });
 

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type TaskHook, TopologyBuilder } from "../../../src/topology/index.ts";
-import { ListRecord } from "../../kit/list-spout.ts";
 import { bolt, pair, type SpoutScript, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
@@ -93,7 +92,6 @@ describe("task hooks (Storm, Hooks)", () => {
       },
       cleanup: () => void seen.push(`${name} cleanup`),
     });
-    const record = new ListRecord();
     let next = 0;
     const source: SpoutScript = {
       declares: ["v"],
@@ -105,7 +103,6 @@ describe("task hooks (Storm, Hooks)", () => {
       execute: (tuple, out) => (tuple.getNumber(0) === 0 ? out.ack(tuple) : out.fail(tuple)),
     });
     await cluster.complete(pair(spout(source), sink));
-    assert.deepEqual(record.emits, []);
     assert.deepEqual(
       seen.filter((line) => line.startsWith("b")),
       ["b prepare 2", "b boltAck 0", "b execute 0 2", "b boltFail 1", "b execute 1 2", "b cleanup"],

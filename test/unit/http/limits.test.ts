@@ -1,9 +1,11 @@
 /** Tests the limits of an HTTP server for connections and unfinished requests. A client that only holds them must not keep others out. */
+
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { SimulatedWorld, type Socket } from "../../../src/base/index.ts";
 import { type HttpHandler, serveHttp } from "../../../src/http/index.ts";
 import type { HttpServerOptions } from "../../../src/http/server.ts";
+import { assertEvery } from "../../kit/index.ts";
 
 interface Line {
   readonly socket: Socket;
@@ -81,7 +83,7 @@ it("nobody whose answer is under way goes for a new one: that one is refused", a
   const busy = [await stage.dial(get("/stream")), await stage.dial(get("/wait"))];
   await stage.world.run({ forMs: 100 });
   for (let count = 0; count < 5; count++) await stage.answered(await stage.dial(get("/")), /^HTTP\/1\.1 503 /);
-  assert.ok(busy.every(({ isClosed }) => !isClosed));
+  assertEvery(busy, ({ isClosed }) => !isClosed);
   assert.match(stage.warnings[0] ?? "", /all connections wait for answers/);
   busy[0]?.socket.destroy();
   await stage.world.run({ forMs: 100 });

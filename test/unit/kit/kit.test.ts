@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import {
+  assertEvery,
   deadline,
   eventually,
   freePorts,
@@ -11,9 +12,24 @@ import {
   seeds,
   startProcess,
   temporaryDirectory,
+  timeouts,
 } from "../../kit/index.ts";
+import { parseTimeoutFactor } from "../../kit/timeouts.ts";
 
-const timeoutMs = 20_000;
+describe("the factor of time limits", () => {
+  it("is 1 by default, and refuses what would shorten a limit", () => {
+    assert.deepEqual([undefined, "", "2.5"].map(parseTimeoutFactor), [1, 1, 2.5]);
+    for (const text of ["0.5", "slow"]) assert.throws(() => parseTimeoutFactor(text), /at least 1/);
+  });
+});
+
+describe("assertEvery", () => {
+  it("names the first wrong item, and fails for an empty list", () => {
+    assertEvery([1, 2], (number) => number > 0);
+    assert.throws(() => assertEvery([1, -2], (number) => number > 0, "signs"), /signs: item 1 is -2/);
+    assert.throws(() => assertEvery([], () => true), /the list is empty/);
+  });
+});
 
 describe("waiting", () => {
   it("gives the value in time and names what it waited for otherwise", async () => {
@@ -62,20 +78,20 @@ describe("what belongs to one test", () => {
 describe("a real process", () => {
   it("is followed to a line and to its end", async () => {
     await using child = startProcess("bash", ["-c", "cat; echo port 17 >&2; exit 4"], { input: "hello\n" });
-    assert.equal((await child.line(/port (\d+)/, timeoutMs))[1], "17");
-    await child.assertExit(4, timeoutMs);
+    assert.equal((await child.line(/port (\d+)/, timeouts.response))[1], "17");
+    await child.assertExit(4, timeouts.response);
     assert.equal(child.stdout, "hello\n");
-    await assert.rejects(child.assertExit(0, timeoutMs), /port 17/, "a wrong exit code shows what was said");
+    await assert.rejects(child.assertExit(0, timeouts.response), /port 17/, "a wrong exit code shows what was said");
   });
 
   it("that ends without saying the line is a failure at once, not at the deadline", async () => {
     await using child = startProcess("bash", ["-c", "echo other"]);
-    await assert.rejects(child.line(/never/, 600_000), /ended without this line: \/never\/[\s\S]*other/);
+    await assert.rejects(child.line(/never/, timeouts.test), /ended without this line: \/never\/[\s\S]*other/);
   });
 
   it("that says nothing for too long is a failure with what it said before", async () => {
     await using child = startProcess("bash", ["-c", "echo other; exec tail -f /dev/null"]);
-    await child.line(/other/, timeoutMs);
+    await child.line(/other/, timeouts.response);
     await assert.rejects(child.line(/never/, 1), /nothing came for 1 ms [\s\S]*\/never\/[\s\S]*other/);
   });
 
@@ -83,7 +99,7 @@ describe("a real process", () => {
     let pid = 0;
     {
       await using child = startProcess("bash", ["-c", "trap '' TERM; echo up; while :; do sleep 0.1; done"]);
-      await child.line(/up/, timeoutMs);
+      await child.line(/up/, timeouts.response);
       pid = child.pid;
     }
     assert.throws(() => process.kill(pid, 0), /ESRCH/);
@@ -91,7 +107,7 @@ describe("a real process", () => {
 
   it("that does not exist is a failure with its name", async () => {
     await using child = startProcess("no-such-program", []);
-    await assert.rejects(child.exit(timeoutMs), /no-such-program/);
+    await assert.rejects(child.exit(timeouts.response), /no-such-program/);
   });
 });
 

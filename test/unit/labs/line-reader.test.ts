@@ -70,7 +70,7 @@ test("any bytes, in any chunks, for any number of tasks: each line once, by its 
       const lines: Line[] = [];
       for (let task = 0; task < taskCount; task++) {
         const own = read(new LineReader(task, taskCount), bytes);
-        assert.ok(own.every((line) => (line.number - 1) % taskCount === task));
+        for (const line of own) assert.equal((line.number - 1) % taskCount, task);
         lines.push(...own);
       }
       lines.sort((a, b) => a.number - b.number);

@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import { followerCount, followersOf, people, reachOf, tweetersOf } from "../../../labs/drpc/solution/follower-graph.ts";
 import { reachFunction } from "../../../labs/drpc/solution/reach-topology.ts";
 import { LocalDRPC } from "../../../src/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const edgesKnown = 1_245_323;
@@ -34,7 +35,7 @@ describe("the follower graph", () => {
     for (const person of [0, 1, 4711, people - 1]) {
       const followers = followersOf(person);
       assert.equal(new Set(followers).size, followerCount(person));
-      assert.ok(followers.every((follower) => Number.isInteger(follower) && follower >= 0 && follower < people));
+      assertEvery(followers, (follower) => Number.isInteger(follower) && follower >= 0 && follower < people);
       assert.deepEqual(followersOf(person), followers);
     }
     assert.equal(new Set(tweetersOf("http://baidu.com")).size, tweetersOf("http://baidu.com").length);

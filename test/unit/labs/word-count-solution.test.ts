@@ -9,6 +9,7 @@ import { CountBolt } from "../../../labs/word-count/solution/count-bolt.ts";
 import { FileSpout } from "../../../labs/word-count/solution/file-spout.ts";
 import { SplitBolt } from "../../../labs/word-count/solution/split-bolt.ts";
 import wordCount from "../../../labs/word-count/solution/topology.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { countWords } from "../../kit/word-count.ts";
 import { openSpout, prepareBolt, publishedValue, tupleOf } from "./by-hand.ts";
 
@@ -139,7 +140,7 @@ test("SplitBolt cuts at U+0020 only, leaves empty words out, anchors each word a
       ["be", 1],
     ],
   );
-  assert.ok(bolt.emitted.every(({ anchors }) => anchors === tuple));
+  assertEvery(bolt.emitted, ({ anchors }) => anchors === tuple);
   assert.deepEqual(bolt.acked, [tuple]);
   const empty = tupleOf([""]);
   bolt.execute(empty);

@@ -15,7 +15,7 @@ import {
 } from "../../../src/nimbus/system-topology.ts";
 import type { ComponentSpec, TopologyDescription } from "../../../src/topology/index.ts";
 import { StormTopology } from "../../../src/wire/thrift/index.ts";
-import { wordCountThrift } from "../../kit/index.ts";
+import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 
 const cluster = new StormConf({});
 const submission = { id: "t-1-1", name: "t", owner: "me" };

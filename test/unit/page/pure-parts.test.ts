@@ -1,4 +1,5 @@
 /** Tests without a browser what the page makes of numbers, events and addresses. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { UiGraph } from "../../../src/client/index.ts";
@@ -7,6 +8,7 @@ import { emptyUiPicture, pictureAfter } from "../../../src/client/ui-picture.ts"
 import { placed } from "../../../src/page/graph-layout.ts";
 import { addressOf, placeOf } from "../../../src/page/route.ts";
 import { wordsIn } from "../../../src/page/words.ts";
+import { assertEvery } from "../../kit/index.ts";
 
 const happened = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
 const slot = (port: number) => ({ host: "n1", port });
@@ -103,7 +105,7 @@ describe("the graph of the page", () => {
       edges.map(({ from, stream, to }) => `${from} ${stream} ${to}`),
       ["spout default split", "count again split", "split default count", "split odd count"],
     );
-    assert.ok(edges.every(({ points }) => points.length >= 2));
+    assertEvery(edges, ({ points }) => points.length >= 2);
     assert.equal(placed(shape, true).nodes.length, 4);
   });
 });

@@ -4,10 +4,8 @@ import { after, before, describe, it } from "node:test";
 import { type ClusterSpec, HostPool, openSshHost, parseClusterFile } from "../../../provision/index.ts";
 import { isStormLabError, type Listener, must, realRuntime, type Socket } from "../../../src/base/index.ts";
 import { Conversation, codeOf, text } from "../../contract/runtime/conversation.ts";
-import { deadline, type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import { deadline, type TemporaryDirectory, temporaryDirectory, timeouts } from "../../kit/index.ts";
 import { type SshServer, startSshServer } from "../../kit/ssh-server.ts";
-
-const patienceMs = 10_000;
 
 describe("a daemon behind a jump host", () => {
   const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
@@ -31,7 +29,7 @@ describe("a daemon behind a jump host", () => {
   });
 
   /** Opens the node that `hosts` of a cluster.yaml describes. */
-  async function open(entry: string, offAfterMs = patienceMs): Promise<{ pool: HostPool; spec: ClusterSpec }> {
+  async function open(entry: string, offAfterMs = timeouts.reaction): Promise<{ pool: HostPool; spec: ClusterSpec }> {
     const file = `name: far\ntarget: ssh\nhome: ${home.join("there")}\nzookeeper: { servers: 1 }
 supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host: 127.0.0.2, ${entry} }\n`;
     const spec = await parseClusterFile(file, "cluster.yaml");
@@ -73,12 +71,12 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       const socket: Socket | null = await pool.connect({
         host: "127.0.0.1",
         port: listener.port,
-        timeoutMs: patienceMs,
+        timeoutMs: timeouts.reaction,
       });
       const client = new Conversation(must(socket, "a way"), { answersEnd });
       assert.equal(node.forwarded.at(-1), `127.0.0.1:${listener.port}`);
       assert.equal(jump.forwarded.at(-1), `127.0.0.1:${node.port}`);
-      await deadline(use(client, await arrived.promise), patienceMs, "the end of the conversation");
+      await deadline(use(client, await arrived.promise), timeouts.reaction, "the end of the conversation");
     } finally {
       await pool[Symbol.asyncDispose]();
       await listener.close();
@@ -128,7 +126,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
   it("is reached straight where there is no jump host", async () => {
     const { pool, spec } = await open(`port: ${closed.port}`);
     await pool.enter(spec);
-    assert.equal(await pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: patienceMs }), null);
+    assert.equal(await pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: timeouts.reaction }), null);
   });
 
   it("is told apart from a jump host, or a host, that forwards nothing", async () => {
@@ -137,7 +135,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       [jump, closed, /^node1 does not forward connections/],
     ] as const) {
       const { pool } = await open(behind(one, other));
-      const refused = pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: patienceMs });
+      const refused = pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: timeouts.reaction });
       await assert.rejects(refused, (error) => isStormLabError(error, "SL-HOST-FORWARD") && name.test(error.message));
       await pool[Symbol.asyncDispose]();
     }
@@ -148,14 +146,14 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     await appendFile(home.join(".ssh", "known_hosts"), silent.known);
     const { pool, spec } = await open(behind(silent, node), 100);
     const off = assert.rejects(pool.enter(spec), (error) => isStormLabError(error, "SL-HOST-UNREACHABLE"));
-    await deadline(off, patienceMs / 2, "the host to be given up");
+    await deadline(off, timeouts.reaction / 2, "the host to be given up");
   });
 
   it("does not listen: that is told as it is without SSH", async () => {
     const { pool } = await open(behind(jump, node));
     const nobody = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, () => {});
     await nobody.close();
-    const code = await codeOf(pool.connect({ host: "127.0.0.1", port: nobody.port, timeoutMs: patienceMs }));
+    const code = await codeOf(pool.connect({ host: "127.0.0.1", port: nobody.port, timeoutMs: timeouts.reaction }));
     assert.equal(code, "EHOSTUNREACH");
     await pool[Symbol.asyncDispose]();
   });

@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import { librariesIn } from "../../../provision/hosts/containers/node-image.ts";
 import { readFrom } from "../../../provision/machine/local-file.ts";
 import { readTar, SimulatedWorld, type TarEntry, tarEnd, tarEntry, tarOf, textFile } from "../../../src/base/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 
 const block = 512;
 
@@ -21,7 +22,7 @@ describe("an archive for a container engine", () => {
     assert.deepEqual(fieldsOf(file), { name: "etc/name", mode: "0000644", size: "00000000006", type: "0", to: "" });
     assert.deepEqual(fieldsOf(link), { name: "bin", mode: "0000777", size: "00000000000", type: "2", to: "usr/bin" });
     assert.equal(content?.toString("latin1").replace(/\0+$/, ""), "node1\n");
-    assert.ok(bytes.subarray(4 * block).every((byte) => byte === 0));
+    assertEvery(bytes.subarray(4 * block), (byte) => byte === 0);
   });
 
   it("has checksums as tar counts them: the field itself as spaces", async () => {

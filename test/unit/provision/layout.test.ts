@@ -10,6 +10,7 @@ import { clientStormYaml, nodeStormYaml } from "../../../provision/cluster/storm
 import { zooConfigText } from "../../../provision/zookeeper-ensemble/layout.ts";
 import { SeededRandom } from "../../../src/base/index.ts";
 import { digestId } from "../../../src/zookeeper/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 
 const folder = "/somewhere/.storm-lab/clusters/classroom";
 
@@ -66,7 +67,7 @@ describe("the layout of a cluster on one machine", () => {
     assert.ok(portsOf(layout).includes("127.0.0.2:3773"));
     const none = layoutCluster({ ...defaultSpec, drpc: { count: 0 } }, folder, true);
     assert.doesNotMatch(clientStormYaml(none), /drpc/);
-    assert.ok(none.daemons.every(({ role }) => role !== "drpc"));
+    assertEvery(none.daemons, ({ role }) => role !== "drpc");
   });
 
   it("tells each node where its metrics are, and has these ports free", () => {
@@ -97,7 +98,7 @@ describe("the layout of a cluster on one machine", () => {
         assert.equal(new Set(all).size, all.length);
         if (ports === "classic") return;
         const numbers = all.map((port) => Number(port.split(":")[1]));
-        assert.ok(numbers.every((port) => port > ports && port < ports + 200));
+        assertEvery(numbers, (port) => port > ports && port < ports + 200);
       });
     }
   }

@@ -6,10 +6,15 @@ import { describe, it, run } from "node:test";
 import type { TestEvent } from "node:test/reporters";
 import { Tally } from "../../../scripts/tally.ts";
 import { runGroup } from "../../../scripts/test-group.ts";
-import { repositoryRoot, startProcess, type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import {
+  repositoryRoot,
+  startProcess,
+  type TemporaryDirectory,
+  temporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 
 const head = 'import assert from "node:assert"; import { after, describe, it, test } from "node:test";\n';
-const timeoutMs = 60_000;
 
 describe("the summary of a run", () => {
   it("counts each test once and is a success when all passed", async () => {
@@ -112,7 +117,7 @@ describe("npm test", () => {
   it("ends with the counts and a failing exit code when no file matches", async () => {
     const args = [join(repositoryRoot, "scripts", "test.ts"), "no-file-has-this-name"];
     await using child = startProcess(process.execPath, args, { cwd: repositoryRoot });
-    await child.assertExit(1, timeoutMs);
+    await child.assertExit(1, timeouts.command);
     assert.equal(lastLine(child.stdout), "0 passed, 0 failed");
   });
 });
@@ -147,7 +152,9 @@ async function tallied(
   const alone = settled(async (add) => {
     for await (const event of events) add(event);
   });
-  const together = settled((add) => runGroup({ files: paths, cwd: dir.path, timeoutMs, execArgv }, add));
+  const together = settled((add) =>
+    runGroup({ files: paths, cwd: dir.path, timeoutMs: timeouts.command, execArgv }, add),
+  );
   if (context !== undefined) process.env.NODE_TEST_CONTEXT = context;
   const { text, ok } = await alone;
   const other = await together;

@@ -1,9 +1,11 @@
 /** Tests which faults a simulated cluster gets. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../src/base/index.ts";
 import { faultKinds } from "../../../src/simulate/events.ts";
 import { type FaultPlanOptions, planFaults } from "../../../src/simulate/faults.ts";
+import { assertEvery } from "../../kit/index.ts";
 
 const options: FaultPlanOptions = { kinds: faultKinds, nodes: 3, durationMs: 60_000, sessionMs: 4000 };
 const plan = (seed: number, differing: Partial<FaultPlanOptions> = {}) =>
@@ -19,7 +21,7 @@ describe("a plan of faults", () => {
         starts,
         starts.toSorted((a, b) => a - b),
       );
-      assert.ok(starts.every((startMs) => startMs > 0 && startMs < options.durationMs));
+      assertEvery(starts, (startMs) => startMs > 0 && startMs < options.durationMs);
     }
   });
 

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { SimulatedWorld } from "../../../src/base/index.ts";
+import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { dataJson, openClusterState, unreadableNodes } from "../../../src/state/index.ts";
 import { ClusterWorkerHeartbeat, gzipThrift } from "../../../src/wire/thrift/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
-import { SimulatedZooKeeper } from "../../kit/index.ts";
 
 const beatWith = (time: string) => Buffer.from(`0b000100000001770d00020c0c00000000${time}0800040000000900`, "hex");
 const ofStorm2 = gzipSync(beatWith("0800036b000000"));

@@ -9,6 +9,7 @@ import {
   type StormTopology,
   TopologyBuilder,
 } from "../../../src/topology/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { LineSpout, SinkBolt } from "./components.ts";
 import { assertRefused } from "./refusal.ts";
 
@@ -212,6 +213,6 @@ test("each emitting task has its own custom grouping", () => {
     assert.deepEqual(bolt?.inputs[1]?.grouping, { type: "custom", className: "ByTurns" });
     const groupings = [0, 1, 2].map(() => topology.makeGrouping("bolt", 1));
     assert.equal(new Set(groupings).size, 3);
-    assert.ok(groupings.every((made) => made instanceof ByTurns));
+    assertEvery(groupings, (made) => made instanceof ByTurns);
   }
 });

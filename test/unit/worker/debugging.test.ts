@@ -1,4 +1,5 @@
 /** Tests debug sampling on two workers: the lines of the event logger, and the trees of followed tuples. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
@@ -7,6 +8,7 @@ import { parseTupleStep, type TupleStep } from "../../../src/state/index.ts";
 import { type StormTopology, TopologyBuilder } from "../../../src/topology/index.ts";
 import { InprocessHub } from "../../../src/transport/index.ts";
 import { Worker } from "../../../src/worker/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { bolt, spout } from "../../kit/scripted-components.ts";
 
 const startMs = Date.UTC(2026, 0, 31, 12);
@@ -111,7 +113,7 @@ describe("the event logger (Storm, EventLoggerBolt)", () => {
 
   it("writes about the share that was asked for, and of the components that were asked for", async () => {
     const { events } = await run(logged, (id) => (id === "split" ? 40 : 0));
-    assert.ok(events.every((line) => line.includes(",split,")));
+    assertEvery(events, (line) => line.includes(",split,"));
     assert.ok(events.length > 8 && events.length < 26, `${events.length} of 40`);
   });
 

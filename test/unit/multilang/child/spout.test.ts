@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { assertEvery } from "../../../kit/index.ts";
 import { spout } from "../../../kit/scripted-components.ts";
 import { splitHandshake, WorkerSide } from "./worker-side.ts";
 
@@ -56,7 +57,7 @@ describe("a spout in a process of its own", () => {
     const commands = Array.from({ length: 5000 }, () => next);
     side.tell(...commands);
     await side.words(5000);
-    assert.ok(side.said.every((message) => message.command === "sync"));
+    assertEvery(side.said, (message) => message.command === "sync");
   });
 
   it("tells why it ends when it throws", async () => {

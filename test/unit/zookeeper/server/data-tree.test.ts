@@ -1,10 +1,12 @@
 /** Tests the tree: exact stats, multis and quotas. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { errorCode, opCode, type Proposal } from "../../../../src/wire/zookeeper/index.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
 import { parseQuota } from "../../../../src/zookeeper/server/tree/quotas.ts";
+import { assertEvery } from "../../../kit/index.ts";
 import { createTxn, deleteTxn, proposalOf, setDataTxn } from "./proposals.ts";
 
 function treeOf(...proposals: readonly Proposal[]): DataTree {
@@ -115,7 +117,7 @@ describe("quotas", () => {
   it("are numbers, whatever text is read", () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
-        assert.ok(Object.values(parseQuota(text)).every(Number.isFinite), text);
+        assertEvery(Object.values(parseQuota(text)), Number.isFinite, text);
       }),
     );
   });
