@@ -1,125 +1,88 @@
 /**
- * `.ci/run` and `npm run ok` run the README's test command and then everything that it leaves out. No test may be skipped. Missing programs
- * are installed with apt-get, where that is allowed. The last line is `N passed, N failed`, the sum of all runs.
+ * Runs the checks of the whole repository. No test may be skipped, and missing programs are installed with apt-get. The last line is
+ * `N passed, N failed`.
+ *
+ *   .ci/run, npm run ok            the gate: npm test, lint, and one short real run of each other kind
+ *   npm run ci:full                the gate, every other test, and the check for lost speed; writes its result into docs/soak.md
+ *   npm run ci:full -- --resume    goes on with a stopped or failed run although the sources have changed
+ *
+ * On the same commit, ci:full goes on by itself: it keeps what has passed.
  */
-import { spawn, spawnSync } from "node:child_process";
-import { dirname, join } from "node:path";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpus, tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { FullRun, recordResult } from "./ci/full-run.ts";
+import { installMissing } from "./ci/packages.ts";
+import { runStep, type Step } from "./ci/steps.ts";
+import { describeCommit } from "./commit.ts";
+import { readResults } from "./test-results.ts";
 
-/** How many lines of a failure are repeated at the end. */
-const failureLines = 8;
+/** A run that is killed loses this much of its measured time at most. */
+const saveEveryMs = 5000;
 
-interface Step {
-  readonly title: string;
-  readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-}
+const root = join(import.meta.dirname, "..");
+const write = (text: string) => void process.stdout.write(text);
+const { values } = parseArgs({
+  options: { full: { type: "boolean", default: false }, resume: { type: "boolean", default: false } },
+});
 
-const root = join(dirname(fileURLToPath(import.meta.url)), "..");
-
-/** Programs that some tests start, and their Debian packages. */
-const needed: readonly (readonly [program: string, packages: readonly string[]])[] = [
-  ["chromium", ["chromium", "fonts-wqy-zenhei"]],
-  ["curl", ["curl"]],
-  ["dockerd", ["docker.io", "iptables"]],
-  ["fish", ["fish"]],
-  ["git", ["git"]],
-  ["gpg", ["gnupg"]],
-  ["ip", ["iproute2"]],
-  ["javac", ["default-jdk-headless"]],
-  ["mvn", ["maven"]],
-  ["podman", ["podman", "netavark", "aardvark-dns"]],
-  ["prometheus", ["prometheus"]],
-  ["ps", ["procps"]],
-  ["python3", ["python3", "python3-venv", "python3-pip"]],
-  ["redis-server", ["redis-server"]],
-  ["ruby", ["ruby"]],
-  ["sshd", ["openssh-server"]],
-  ["systemctl", ["systemd"]],
-  ["zsh", ["zsh"]],
+const gate: readonly Step[] = [
+  testStep("npm test"),
+  { title: "npm run lint", command: ["npm", "run", "lint"], runsTestFiles: false },
+  testStep("one short run of each other kind", "--gate"),
 ];
-
-/** These three cases are measured in less than a minute. */
-const checkedForSpeed = ["one process", "one process, acked", "two processes, acked"];
-
-const steps: readonly Step[] = [
-  { title: "npm test", args: ["test", "--", "--forbid-skips"], env: {} },
-  // Most of these tests wait a lot, so they take the least time side by side.
-  {
-    title: "npm run long, with all kinds that need more than Node",
-    args: ["run", "long", "--", "--kinds", "binary,interop,hosts,web,tui", "--forbid-skips"],
-    env: { STORM_LAB_INSTALL: "1" },
-  },
-  { title: "npm run bench -- --check", args: ["run", "bench", "--", "--check", ...checkedForSpeed], env: {} },
+const full: readonly Step[] = [
+  ...gate,
+  testStep("all other tests", "--all"),
+  { title: "npm run bench -- --check", command: ["npm", "run", "bench", "--", "--check"], runsTestFiles: false },
 ];
 
 installMissing();
-let passed = 0;
-let failed = 0;
-let broken = false;
-/** Readers see the end first, so failures are repeated there. */
-const failures: string[] = [];
-for (const step of steps) {
-  process.stdout.write(`\n== ${step.title}\n`);
-  const { counts, code } = await run(step);
-  passed += counts.passed;
-  failed += counts.failed;
-  // A step that fails without a failed test must still show.
-  if (code !== 0 && counts.failed === 0) {
-    const failure = `✗ FAILED   ${step.title} ended with code ${code}\n`;
-    process.stdout.write(failure);
-    failures.push(failure);
-    failed += 1;
-  }
-  broken ||= code !== 0 || counts.passed === 0;
-}
-if (failures.length > 0) process.stdout.write(`\n== what failed\n${failures.join("")}`);
-process.stdout.write(`\n${passed} passed, ${failed} failed\n`);
-process.exitCode = broken || failed > 0 || passed === 0 ? 1 : 0;
+const total = values.full ? await runFull() : await runGate();
+write(`\n${total.passed} passed, ${total.failed} failed\n`);
+process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
-function installMissing(): void {
-  const packages = needed.filter(([program]) => !isThere(program)).flatMap(([, names]) => names);
-  if (packages.length === 0) return;
-  process.stdout.write(`== apt-get install ${packages.join(" ")}\n`);
-  const sudo = process.getuid?.() === 0 ? [] : ["sudo", "-n"];
-  for (const words of [
-    ["update", "-q"],
-    ["install", "-q", "-y", "--no-install-recommends", ...packages],
-  ]) {
-    const [program = "", ...args] = [...sudo, "apt-get", ...words];
-    const { status } = spawnSync(program, args, {
-      stdio: "inherit",
-      // The servers in these packages are not started: tests start their own.
-      env: { ...process.env, DEBIAN_FRONTEND: "noninteractive", SYSTEMD_OFFLINE: "1", RUNLEVEL: "1" },
-    });
-    if (status !== 0)
-      process.stdout.write(`apt-get ${words[0]} ended with code ${status}; the tests will say what is missing\n`);
+interface Counts {
+  readonly passed: number;
+  readonly failed: number;
+}
+
+async function runGate(): Promise<Counts> {
+  const folder = mkdtempSync(join(tmpdir(), "storm-lab-ci-"));
+  try {
+    return await runSteps(gate, join(folder, "results.jsonl"));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function isThere(program: string): boolean {
-  return spawnSync("sh", ["-c", `command -v ${program}`], { stdio: "ignore" }).status === 0;
+async function runFull(): Promise<Counts> {
+  const folder = join("node_modules", ".cache", "ci-full");
+  const run = new FullRun(join(root, folder), describeCommit(), values.resume);
+  const kept = readResults(run.resultsFile).length;
+  if (kept > 0) write(`== going on after ${kept} files and steps that have passed; to begin anew, remove ${folder}\n`);
+  const saving = setInterval(() => run.save(), saveEveryMs);
+  const counts = await runSteps(full, run.resultsFile).finally(() => clearInterval(saving));
+  const page = join(root, "docs", "soak.md");
+  const where = { date: new Date().toISOString().slice(0, 10), machine: `${cpus().length} × ${cpus()[0]?.model}` };
+  writeFileSync(page, recordResult(readFileSync(page, "utf8"), { ...run.save(), ...counts, ...where }));
+  write("\nThe result is in docs/soak.md.\n");
+  if (counts.failed === 0) run.remove();
+  else write("To run only what has failed: npm run ci:full -- --resume\n");
+  return counts;
 }
 
-/** Prints npm's output as it comes, and reads the counts from the last line. */
-async function run(step: Step): Promise<{ counts: { passed: number; failed: number }; code: number | null }> {
-  const child = spawn("npm", step.args, {
-    cwd: root,
-    env: { ...process.env, ...step.env },
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const lines: string[] = [];
-  createInterface({ input: child.stdout }).on("line", (line) => {
-    process.stdout.write(`${line}\n`);
-    lines.push(line);
-  });
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.on("error", reject);
-    child.on("close", resolve);
-  });
-  const last = /(\d+) passed, (\d+) failed(?:, \d+ skipped)?\s*$/.exec(lines.join("\n"));
-  for (const [index, line] of lines.entries())
-    if (line.startsWith("✗ FAILED")) failures.push(`${lines.slice(index, index + failureLines).join("\n")}\n`);
-  return { counts: { passed: Number(last?.[1] ?? 0), failed: Number(last?.[2] ?? 0) }, code };
+async function runSteps(steps: readonly Step[], resultsFile: string): Promise<Counts> {
+  const failures: string[] = [];
+  for (const step of steps) failures.push(...(await runStep(step, { cwd: root, resultsFile, write })));
+  // Readers see the end first, so failures are repeated there.
+  if (failures.length > 0) write(`\n== what failed\n${failures.join("\n")}\n`);
+  const results = readResults(resultsFile);
+  const sum = (key: keyof Counts) => results.reduce((count, result) => count + result[key], 0);
+  return { passed: sum("passed"), failed: sum("failed") };
+}
+
+function testStep(title: string, ...options: string[]): Step {
+  return { title, command: ["npm", "test", "--", "--forbid-skips", ...options], runsTestFiles: true };
 }

@@ -44,9 +44,12 @@ export class Tally {
     this.#awaitSilence();
   }
 
-  end(path: string): void {
+  /** Returns the file's counts. */
+  end(path: string): { readonly passed: number; readonly failed: number } {
     this.#running.delete(this.#shown(path));
     if (this.#running.size === 0) clearTimeout(this.#silence);
+    const { passed, failed } = this.#file(path);
+    return { passed, failed };
   }
 
   add(event: TestEvent): void {

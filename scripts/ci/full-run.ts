@@ -1,0 +1,81 @@
+/** The state of `npm run ci:full` on disk, from which a stopped run goes on, and the record of its result in docs/soak.md. */
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { appendResults, readResults } from "../test-results.ts";
+
+export interface FullRunState {
+  /** Each commit on which a part has run, in order. */
+  readonly commits: readonly string[];
+  /** The time of all parts so far. */
+  readonly elapsedMs: number;
+  /** The test files and steps that failed, and ran again when the run went on. */
+  readonly repeated: readonly string[];
+}
+
+export class FullRun {
+  readonly resultsFile: string;
+  readonly #folder: string;
+  readonly #state: FullRunState;
+  readonly #startMs = performance.now();
+
+  /**
+   * Goes on with the run in `folder` if it was stopped on the same commit without changes, or if `resume` says so. Then only what has
+   * passed is kept. Otherwise a new run begins.
+   */
+  constructor(folder: string, commit: string, resume: boolean) {
+    this.#folder = folder;
+    this.resultsFile = join(folder, "results.jsonl");
+    const stateFile = join(folder, "state.json");
+    const stopped = existsSync(stateFile) ? (JSON.parse(readFileSync(stateFile, "utf8")) as FullRunState) : undefined;
+    const isSameCommit = stopped?.commits.at(-1) === commit && /^[0-9a-f]+$/.test(commit);
+    const earlier = resume || isSameCommit ? stopped : undefined;
+    const results = earlier === undefined ? [] : readResults(this.resultsFile);
+    const failed = results.filter((result) => result.failed > 0).map(({ name }) => name);
+    this.#state = {
+      commits: [...new Set([...(earlier?.commits ?? []), commit])],
+      elapsedMs: earlier?.elapsedMs ?? 0,
+      repeated: [...new Set([...(earlier?.repeated ?? []), ...failed])],
+    };
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(this.resultsFile, "");
+    appendResults(
+      this.resultsFile,
+      results.filter((result) => result.failed === 0),
+    );
+    this.save();
+  }
+
+  /** Writes the state with the time up to now, and returns it. */
+  save(): FullRunState {
+    const state = { ...this.#state, elapsedMs: this.#state.elapsedMs + performance.now() - this.#startMs };
+    writeFileSync(join(this.#folder, "state.new"), JSON.stringify(state));
+    renameSync(join(this.#folder, "state.new"), join(this.#folder, "state.json"));
+    return state;
+  }
+
+  /** The next run begins anew. */
+  remove(): void {
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+}
+
+export interface FullRunResult extends FullRunState {
+  /** YYYY-MM-DD. */
+  readonly date: string;
+  readonly machine: string;
+  readonly passed: number;
+  readonly failed: number;
+}
+
+/** Returns docs/soak.md with `result` in the fenced block of its section `ci:full`. Throws if there is no such block. */
+export function recordResult(page: string, result: FullRunResult): string {
+  const { date, commits, machine, passed, failed, elapsedMs, repeated } = result;
+  const lines = [
+    `${date}, commit ${commits.join(", then ")}, ${machine}`,
+    `${passed} passed, ${failed} failed, ${(elapsedMs / 60_000).toFixed(1)} minutes`,
+    ...repeated.map((name) => `failed at first, and ran again: ${name}`),
+  ];
+  const block = /(^## ci:full\n[\s\S]*?^```\n)[\s\S]*?(^```$)/m;
+  if (!block.test(page)) throw new Error("docs/soak.md has no fenced block below the heading ci:full");
+  return page.replace(block, (_, before: string, after: string) => `${before}${lines.join("\n")}\n${after}`);
+}

@@ -1,0 +1,49 @@
+/** Installs the programs that tests start. */
+import { spawnSync } from "node:child_process";
+
+/** The Debian packages of each program. */
+const programs: Readonly<Record<string, readonly string[]>> = {
+  chromium: ["chromium", "fonts-wqy-zenhei"],
+  curl: ["curl"],
+  dockerd: ["docker.io", "iptables"],
+  fish: ["fish"],
+  git: ["git"],
+  gpg: ["gnupg"],
+  ip: ["iproute2"],
+  javac: ["default-jdk-headless"],
+  mvn: ["maven"],
+  podman: ["podman", "netavark", "aardvark-dns"],
+  prometheus: ["prometheus"],
+  ps: ["procps"],
+  python3: ["python3", "python3-venv", "python3-pip"],
+  "redis-server": ["redis-server"],
+  ruby: ["ruby"],
+  sshd: ["openssh-server"],
+  systemctl: ["systemd"],
+  zsh: ["zsh"],
+};
+
+/** Installs the missing ones with apt-get, as root or with sudo. If that fails, the tests say what is missing. */
+export function installMissing(): void {
+  const packages = Object.entries(programs).flatMap(([program, names]) => (isInstalled(program) ? [] : names));
+  if (packages.length === 0) return;
+  process.stdout.write(`== apt-get install ${packages.join(" ")}\n`);
+  const sudo = process.getuid?.() === 0 ? [] : ["sudo", "-n"];
+  for (const aptArgs of [
+    ["update", "-q"],
+    ["install", "-q", "-y", "--no-install-recommends", ...packages],
+  ]) {
+    const [program = "", ...args] = [...sudo, "apt-get", ...aptArgs];
+    const { status } = spawnSync(program, args, {
+      stdio: "inherit",
+      // The servers in these packages are not started: tests start their own.
+      env: { ...process.env, DEBIAN_FRONTEND: "noninteractive", SYSTEMD_OFFLINE: "1", RUNLEVEL: "1" },
+    });
+    if (status !== 0)
+      process.stdout.write(`apt-get ${aptArgs[0]} ended with code ${status}; the tests will say what is missing\n`);
+  }
+}
+
+function isInstalled(program: string): boolean {
+  return spawnSync("sh", ["-c", `command -v ${program}`], { stdio: "ignore" }).status === 0;
+}

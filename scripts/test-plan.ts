@@ -1,0 +1,99 @@
+/** Says which test files run in `npm test`, in the gate, and only in `npm run ci:full`. Paths are relative to the repository. */
+
+/** The fastest kinds run first, so that simple faults show early. Tests of e2e wait a lot, and those behind them compute meanwhile. */
+const nodeKinds = ["tidy", "unit", "scenarios", "e2e", "contract", "sim"];
+/** These kinds need more than Node. Those with the longest files run first. */
+const furtherKinds = ["binary", "interop", "hosts", "web", "tui"];
+
+/** `npm test` leaves these out, although they need only Node. The longest come first, because they would run alone at the end. */
+export const longFiles: readonly string[] = [
+  ...inFolder("e2e", ["labs", "install", "cluster-commands", "quickstart", "local-processes", "cluster-kills"]),
+  ...inFolder("e2e", ["class-plays", "hosts-cluster", "cluster-upgrade", "doctor", "hangs", "drpc-labs"]),
+  ...inFolder("e2e", ["local-bad-input", "bundle", "ensemble-command", "trident-kills", "simulate", "hostile-ports"]),
+  ...inFolder("e2e", ["completion", "stateful-bolts", "submitting-program", "local-word-count", "ui-daemon"]),
+  ...inFolder("sim", ["simulate/cluster-seeds", "zookeeper/ensemble-seeds", "simulate/planted-bugs"]),
+  ...inFolder("sim", ["drpc/topology-seeds", "trident/exactly-once", "stateful/checkpoints"]),
+  ...inFolder("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
+  ...inFolder("e2e", ["local-author-errors", "yaml-topology", "logs-command", "migrate", "metrics", "drpc-calls"]),
+  ...inFolder("e2e", ["zookeeper-server", "zookeeper-leader-kill", "class", "part-labs", "doctor-files"]),
+  ...inFolder("sim", ["simulate/playground", "drpc/calls-seeds", "zookeeper/planted-bugs"]),
+  ...inFolder("contract", ["zookeeper/ensemble", "transport/zeromq-ipc"]),
+  ...inFolder("sim", ["connectors/file-spout", "state/leader-latch"]),
+  ...inFolder("e2e", ["zookeeper-hostile", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
+];
+
+/** One short real run of each kind that needs more than Node. The longest come first. */
+export const gateFiles: Readonly<Record<string, string>> = {
+  Java: "test/interop/client/java-project.test.ts",
+  "Apache's programs": "test/interop/engines/apache-up.test.ts",
+  containers: "test/hosts/containers-cluster.test.ts",
+  hosts: "test/hosts/ssh-cluster.test.ts",
+  browser: "test/web/page.test.ts",
+  executable: "test/binary/single-file.test.ts",
+  terminal: "test/tui/dashboard.test.ts",
+};
+
+/** These tests start runs of Node's test runner, which cannot run in one process with them. */
+const aloneFiles = ["test/unit/scripts/tally.test.ts"];
+
+export interface Selection {
+  /** `quick` is what `npm test` runs. `kinds` and `filters` also reach the long files. */
+  readonly set: "quick" | "long" | "gate" | "all";
+  /** Kinds, separated by commas. Default: those of the set. */
+  readonly kinds?: string | undefined;
+  /** A file's path must contain one of these. One that begins with `test/` reaches every kind. */
+  readonly filters: readonly string[];
+}
+
+export interface TestPlan {
+  /** In the order in which they start. */
+  readonly files: readonly string[];
+  /** The kinds that need more than Node and were asked for. The tests of the others skip themselves. */
+  readonly enabledKinds: readonly string[];
+  /** How many long files the quick set leaves out. */
+  readonly leftOut: number;
+}
+
+/** Chooses among `allFiles`. Throws if a kind is unknown, or if a file of the tables above is missing. */
+export function planTests(allFiles: readonly string[], { set, kinds, filters }: Selection): TestPlan {
+  const missing = [...longFiles, ...Object.values(gateFiles)].filter((file) => !allFiles.includes(file));
+  if (missing.length > 0) throw new Error(`scripts/test-plan.ts names files that are missing: ${missing.join(", ")}`);
+  const known = [...nodeKinds, ...furtherKinds];
+  const asked = kinds?.split(",") ?? (set === "gate" || set === "all" ? known : nodeKinds);
+  const unknown = asked.filter((kind) => !known.includes(kind));
+  if (unknown.length > 0) throw new Error(`no such kind: ${unknown.join(", ")}; there are ${known.join(", ")}`);
+
+  const reached = kinds === undefined && filters.some((filter) => filter.startsWith("test/")) ? known : asked;
+  const byKind = known.flatMap((kind) => allFiles.filter((file) => kindOf(file) === kind).sort());
+  const isNamed = kinds !== undefined || filters.length > 0;
+  const sets = {
+    quick: isNamed ? byKind : byKind.filter((file) => !longFiles.includes(file)),
+    long: longFiles,
+    gate: Object.values(gateFiles),
+    all: [...new Set([...longFiles, ...byKind])],
+  };
+  const files = sets[set]
+    .filter((file) => reached.includes(kindOf(file)))
+    .filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
+  const enabledKinds = furtherKinds.filter((kind) => asked.includes(kind));
+  return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? longFiles.length : 0 };
+}
+
+/** Puts the unit tests of each room into one group, and each other file into a group of its own. A group is one process. */
+export function groupFiles(files: readonly string[]): string[][] {
+  const isShared = (file: string) => kindOf(file) === "unit" && !aloneFiles.includes(file);
+  return [...Map.groupBy(files, (file) => (isShared(file) ? file.split("/")[2] : file)).values()];
+}
+
+/** A Java cluster's timeouts run out when three clusters start their workers on two cores. */
+export function startsJavaClusters(file: string): boolean {
+  return /^test\/interop\/(engines|kafka|labs|multilang|nimbus)\//.test(file);
+}
+
+function kindOf(file: string): string {
+  return file.split("/")[1] ?? "";
+}
+
+function inFolder(folder: string, names: readonly string[]): string[] {
+  return names.map((name) => `test/${folder}/${name}.test.ts`);
+}

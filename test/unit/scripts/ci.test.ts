@@ -1,0 +1,83 @@
+/** Tests how the steps of the gate count failures, and how `npm run ci:full` goes on after a stop. */
+import assert from "node:assert/strict";
+import { appendFileSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, it } from "node:test";
+import { FullRun, recordResult } from "../../../scripts/ci/full-run.ts";
+import { runStep } from "../../../scripts/ci/steps.ts";
+import { appendResults, readResults } from "../../../scripts/test-results.ts";
+import { repositoryRoot, temporaryDirectory } from "../../kit/index.ts";
+
+const passedFile = { name: "a.test.ts", passed: 3, failed: 0 };
+const failedFile = { name: "b.test.ts", passed: 1, failed: 2 };
+
+describe("a step of the gate", () => {
+  const addFailedFile = `echo '${JSON.stringify(failedFile)}' >> "$2"`;
+  const cases: [title: string, script: string, runsTestFiles: boolean, expected: object[]][] = [
+    ["has the counts of its last line", "echo 4 passed, 0 failed", false, [{ name: "step", passed: 4, failed: 0 }]],
+    [
+      "has the failures of its last line",
+      "echo 1 passed, 3 failed; exit 1",
+      false,
+      [{ name: "step", passed: 1, failed: 3 }],
+    ],
+    ["fails if its exit code does", "echo 4 passed, 0 failed; exit 1", false, [{ name: "step", passed: 4, failed: 1 }]],
+    ["fails if it counts nothing", "echo fine", false, [{ name: "step", passed: 0, failed: 1 }]],
+    ["fails if the runner is killed", "kill -9 $$", true, [{ name: "step", passed: 0, failed: 1 }]],
+    ["counts a failed file once, and stays open", `${addFailedFile}; exit 1`, true, [failedFile]],
+  ];
+  for (const [title, script, runsTestFiles, expected] of cases) {
+    it(title, async () => {
+      await using directory = await temporaryDirectory();
+      const options = { cwd: directory.path, resultsFile: directory.join("results"), write: () => {} };
+      await runStep({ title: "step", command: ["sh", "-c", script, "sh"], runsTestFiles }, options);
+      assert.deepEqual(readResults(options.resultsFile), expected);
+    });
+  }
+
+  it("does not run again once it has a result", async () => {
+    await using directory = await temporaryDirectory();
+    const options = { cwd: directory.path, resultsFile: directory.join("results"), write: assert.fail };
+    appendResults(options.resultsFile, [{ ...passedFile, name: "step" }]);
+    assert.deepEqual(await runStep({ title: "step", command: ["false"], runsTestFiles: false }, options), []);
+  });
+});
+
+describe("a stopped run of ci:full", () => {
+  async function continueRun(first: string, second: string, resume: boolean) {
+    await using directory = await temporaryDirectory();
+    const { resultsFile } = new FullRun(directory.path, first, false);
+    appendResults(resultsFile, [passedFile, failedFile]);
+    appendFileSync(resultsFile, '{"name":"cut off by a kill');
+    const { commits, repeated } = new FullRun(directory.path, second, resume).save();
+    return { results: readResults(resultsFile), commits, repeated };
+  }
+
+  it("goes on with the same commit: it keeps what has passed, and names what runs again", async () => {
+    const expected = { results: [passedFile], commits: ["a1"], repeated: [failedFile.name] };
+    assert.deepEqual(await continueRun("a1", "a1", false), expected);
+  });
+
+  it("begins anew with another commit, or with changes that are not committed", async () => {
+    assert.deepEqual(await continueRun("a1", "b2", false), { results: [], commits: ["b2"], repeated: [] });
+    assert.deepEqual((await continueRun("a1+changes", "a1+changes", false)).results, []);
+  });
+
+  it("goes on with another commit after --resume, and names both", async () => {
+    const expected = { results: [passedFile], commits: ["a1", "b2"], repeated: [failedFile.name] };
+    assert.deepEqual(await continueRun("a1", "b2", true), expected);
+  });
+});
+
+it("the result of ci:full replaces its own block in docs/soak.md, and nothing else", () => {
+  const page = readFileSync(join(repositoryRoot, "docs", "soak.md"), "utf8");
+  const state = { commits: ["a1", "b2"], elapsedMs: 90_000, repeated: ["b.test.ts"] };
+  const recorded = recordResult(page, { ...state, date: "2026-01-02", machine: "2 × CPU", passed: 7, failed: 0 });
+  const block = [
+    "2026-01-02, commit a1, then b2, 2 × CPU",
+    "7 passed, 0 failed, 1.5 minutes",
+    "failed at first, and ran again: b.test.ts",
+  ];
+  const parts = page.split("```");
+  assert.deepEqual(recorded.split("```"), parts.with(1, `\n${block.join("\n")}\n`));
+});

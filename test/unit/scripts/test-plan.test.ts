@@ -1,0 +1,43 @@
+/** Tests which of the repository's test files each command runs. */
+import assert from "node:assert/strict";
+import { globSync } from "node:fs";
+import { describe, it } from "node:test";
+import { planTests, type Selection } from "../../../scripts/test-plan.ts";
+import { repositoryRoot } from "../../kit/index.ts";
+
+const allFiles = globSync("test/**/*.test.ts", { cwd: repositoryRoot }).sort();
+const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quick", filters: [], ...selection });
+const kindsIn = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
+
+describe("the plan of a test run", () => {
+  it("has every test file once in ci:full, with every kind enabled", () => {
+    const { files, enabledKinds } = plan({ set: "all" });
+    assert.deepEqual(files.toSorted(), allFiles);
+    assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "web", "tui"]);
+  });
+
+  it("has every kind in npm test or in the gate", () => {
+    assert.deepEqual(kindsIn([...plan({}).files, ...plan({ set: "gate" }).files]), kindsIn(allFiles));
+  });
+
+  it("divides the files that need only Node between npm test and npm run long", () => {
+    const [quick, long] = [plan({}), plan({ set: "long" })];
+    const needOnlyNode = allFiles.filter((file) => /^test\/(tidy|unit|scenarios|e2e|contract|sim)\//.test(file));
+    assert.deepEqual([...quick.files, ...long.files].sort(), needOnlyNode);
+    assert.deepEqual([quick.enabledKinds, quick.leftOut], [[], long.files.length]);
+  });
+
+  it("reaches a long file by its name, and another kind by its path or by --kinds", () => {
+    assert.deepEqual(plan({ filters: ["e2e/labs"] }).files, ["test/e2e/labs.test.ts"]);
+    assert.deepEqual(plan({ filters: ["web/crowd"] }).files, []);
+    const web = { files: ["test/web/crowd.test.ts"], leftOut: 0 };
+    assert.deepEqual(plan({ filters: ["test/web/crowd"] }), { ...web, enabledKinds: [] });
+    assert.deepEqual(plan({ kinds: "web", filters: ["crowd"] }), { ...web, enabledKinds: ["web"] });
+  });
+
+  it("refuses an unknown kind, and a table that names a missing file", () => {
+    assert.throws(() => plan({ kinds: "unit,speed" }), /no such kind: speed/);
+    const fewer = allFiles.filter((file) => file !== "test/web/page.test.ts");
+    assert.throws(() => planTests(fewer, { set: "quick", filters: [] }), /missing: test\/web\/page\.test\.ts$/);
+  });
+});
