@@ -1,0 +1,123 @@
+/**
+ * `npm run mutate -- [--seed N] [--count N] [--only 3,17] [MODULE …]` plants small faults at random, one at a time, and says which of them
+ * the module's own tests in `npm test` catch. Each module gets `--count` faults, 20 by default. The same seed and sources give the same
+ * faults, and `--only` repeats some of them by their numbers. A fault that survives shows a missing test, or changes nothing.
+ */
+import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { SeededRandom } from "../src/base/index.ts";
+import { timeouts } from "../test/kit/timeouts.ts";
+import { applyMutant, findMutants, type Mutant } from "./mutation/mutants.ts";
+import { Workspace } from "./mutation/workspace.ts";
+import { groupFiles, planTests } from "./test-plan.ts";
+
+const folders: Readonly<Record<string, string>> = {
+  executor: "src/executor",
+  nimbus: "src/nimbus",
+  supervisor: "src/supervisor",
+  zookeeper: "src/zookeeper",
+  provision: "provision",
+};
+/** Tests that take this many times longer with a fault than without, and some seconds more, are taken to hang. */
+const slowdownMax = 3;
+const slackMs = 3000;
+
+interface Fault extends Mutant {
+  readonly number: number;
+  readonly module: string;
+  readonly file: string;
+}
+
+const root = join(import.meta.dirname, "..");
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seed: { type: "string", default: "1" },
+    count: { type: "string", default: "20" },
+    only: { type: "string" },
+  },
+});
+const print = (line: string) => void process.stdout.write(`${line}\n`);
+const modules = positionals.length === 0 ? Object.keys(folders) : positionals;
+const unknown = modules.find((module) => !(module in folders));
+if (unknown !== undefined) throw new Error(`no module is called ${unknown}: ${Object.keys(folders).join(", ")}`);
+
+const faults = Object.keys(folders)
+  .flatMap(drawFaults)
+  .map((fault, index): Fault => ({ ...fault, number: index + 1 }))
+  .filter(({ module, number }) => modules.includes(module) && (values.only?.split(",").includes(`${number}`) ?? true));
+const quickFiles = planTests(globSync("test/**/*.test.ts", { cwd: root }), { set: "quick", filters: [] }).files;
+const workspaces = Array.from({ length: availableParallelism() }, () => new Workspace(root));
+process.once("exit", () => {
+  for (const workspace of workspaces) workspace[Symbol.dispose]();
+});
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
+
+// Tests that fail without a fault would catch every fault.
+const suites: { readonly module: string; readonly files: readonly string[]; readonly durationMs: number }[] = [];
+const groups = [...new Set(faults.map(({ module }) => module))].flatMap((module) =>
+  groupFiles(quickFiles.filter((file) => isTestOf(file, module))).map((files) => ({ module, files })),
+);
+await forEachInWorkspaces(groups, async (group, workspace) => {
+  const startMs = performance.now();
+  if ((await workspace.runTests(group.files, timeouts.test)) !== "passed")
+    throw new Error(`these tests fail without a fault: ${group.files.join(" ")}`);
+  suites.push({ ...group, durationMs: performance.now() - startMs });
+});
+const isUnit = (files: readonly string[]) => Number(files[0]?.startsWith("test/unit/"));
+suites.sort((a, b) => isUnit(b.files) - isUnit(a.files) || a.durationMs - b.durationMs);
+
+const caught = new Set<Fault>();
+await forEachInWorkspaces(faults, tryFault);
+for (const module of [...modules, "all"]) {
+  const planted = faults.filter((fault) => module === "all" || fault.module === module);
+  print(`${module.padEnd(12)}${planted.filter((fault) => caught.has(fault)).length} of ${planted.length} caught`);
+}
+
+function drawFaults(module: string): Omit<Fault, "number">[] {
+  const candidates = globSync(`${folders[module]}/**/*.ts`, { cwd: root })
+    .sort()
+    .flatMap((file) => findMutants(readFileSync(join(root, file), "utf8")).map((one) => ({ ...one, module, file })));
+  const random = new SeededRandom(Number(values.seed));
+  return Array.from({ length: Number(values.count) }).flatMap(() =>
+    candidates.splice(random.below(candidates.length), 1),
+  );
+}
+
+/** The scenarios run topologies in one process, so they test the executor. */
+function isTestOf(file: string, module: string): boolean {
+  return file.split("/")[2] === module || (module === "executor" && file.startsWith("test/scenarios/"));
+}
+
+async function tryFault(fault: Fault, workspace: Workspace): Promise<void> {
+  const path = join(workspace.folder, fault.file);
+  const source = readFileSync(path, "utf8");
+  writeFileSync(path, applyMutant(source, fault));
+  let verdict = "SURVIVED";
+  for (const { files, durationMs } of suites.filter(({ module }) => module === fault.module)) {
+    const outcome = await workspace.runTests(files, slowdownMax * durationMs + slackMs);
+    if (outcome === "passed") continue;
+    verdict = outcome === "timeout" ? "hangs" : "caught";
+    caught.add(fault);
+    break;
+  }
+  writeFileSync(path, source);
+  const original = source.slice(fault.start, fault.end).replaceAll(/\s+/g, " ").slice(0, 70);
+  print(
+    `${String(fault.number).padStart(3)} ${verdict.padEnd(9)}${fault.file}:${fault.line}  ${original} → ${fault.replacement}`,
+  );
+}
+
+async function forEachInWorkspaces<T>(
+  jobs: readonly T[],
+  run: (job: T, workspace: Workspace) => Promise<void>,
+): Promise<void> {
+  const waiting = jobs.values();
+  await Promise.all(
+    workspaces.map(async (workspace) => {
+      for (const job of waiting) await run(job, workspace);
+    }),
+  );
+}
