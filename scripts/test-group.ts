@@ -47,7 +47,8 @@ export async function runGroup(
     if (type !== "test:pass" && type !== "test:fail") return;
     hasFailed ||= type === "test:fail";
     if (data.file !== undefined && files.includes(data.file)) current = data.file;
-    if (data.nesting === 0) durations.set(current, (durations.get(current) ?? 0) + data.details.duration_ms);
+    // A failed suite is not reported itself, so its tests must show that the file has some.
+    durations.set(current, (durations.get(current) ?? 0) + (data.nesting === 0 ? data.details.duration_ms : 0));
     // Node reports a file that throws as a test with the file's path.
     const hasThrown = current.endsWith(data.name);
     if (hasThrown) closed.add(current);
