@@ -73,7 +73,8 @@ const caught = new Set<Fault>();
 await forEachInWorkspaces(faults, tryFault);
 for (const module of [...modules, "all"]) {
   const planted = faults.filter((fault) => module === "all" || fault.module === module);
-  print(`${module.padEnd(12)}${planted.filter((fault) => caught.has(fault)).length} of ${planted.length} caught`);
+  if (planted.length > 0)
+    print(`${module.padEnd(12)}${planted.filter((fault) => caught.has(fault)).length} of ${planted.length} caught`);
 }
 
 function drawFaults(module: string): Omit<Fault, "number">[] {

@@ -36,6 +36,14 @@ describe("the layout of a cluster on one machine", () => {
     );
   });
 
+  it("counts the ports upwards from node to node where all nodes share one address", () => {
+    const { nodes } = layoutCluster(defaultSpec, folder, false);
+    const offsets = (key: "supervisorPort" | "supervisorMetricsPort") =>
+      nodes.map((node) => Number(node[key]) - Number(nodes[0]?.[key]));
+    assert.deepEqual(offsets("supervisorPort"), [0, 1, 2]);
+    assert.deepEqual(offsets("supervisorMetricsPort"), [0, 1, 2]);
+  });
+
   it("gives every node Storm's own ports, on an address of its own", () => {
     const ports = portsOf(layoutCluster(defaultSpec, folder, true));
     for (const port of ["127.0.0.1:2181", "127.0.0.1:8001", "127.0.0.1:9001", "127.0.0.1:6627", "127.0.0.3:6628"])

@@ -71,6 +71,12 @@ describe("a slot", () => {
     ["waits for the first heartbeat", starting, { wanted: wc, alive: true }, "WAITING_FOR_WORKER_START"],
     ["runs with the first heartbeat", starting, { wanted: wc, alive: true, beatAgeMs: 0 }, "RUNNING"],
     ["gives a silent start up", starting, { wanted: wc, alive: true, nowMs: 120_001 }, "KILL_AND_RELAUNCH, terminate"],
+    [
+      "starts again what got another conf while it started",
+      starting,
+      { wanted: wc, alive: true, isStale: true },
+      "KILL_AND_RELAUNCH, terminate",
+    ],
     ["buries a start that died", starting, { wanted: wc }, "EMPTY, bury"],
     ["goes on running", running, { wanted: wc, alive: true, beatAgeMs: 29_999 }, "RUNNING"],
     ["kills what is silent", running, { wanted: wc, alive: true, beatAgeMs: 30_001 }, "KILL_AND_RELAUNCH, terminate"],

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { operations } from "../../../../src/zookeeper/client/operations.ts";
 import { checkPath } from "../../../../src/zookeeper/client/paths.ts";
 
 describe("a node's path", () => {
@@ -7,6 +8,21 @@ describe("a node's path", () => {
     for (const path of ["/", "/a", "/a/b", "/词/数据", "/...", "/a.b", "/ a", "/-_$%"]) checkPath(path);
     checkPath("/a/", true);
     checkPath("/", true);
+  });
+
+  it("is checked by every operation that has one, before a request is sent", async () => {
+    // The argument of getEphemerals is a prefix.
+    const {
+      whoAmI: _,
+      getEphemerals: __,
+      ...client
+    } = operations(() => assert.fail("a request was sent"), undefined as never, null);
+    const path = "no-slash";
+    const parts = [{ op: "delete", path }];
+    for (const [name, operation] of Object.entries(client)) {
+      const call = async () => (operation as (first: unknown) => unknown)(name.startsWith("multi") ? parts : path);
+      await assert.rejects(call, { code: "SL-ZK-BAD-ARGUMENTS" }, name);
+    }
   });
 
   it("is refused otherwise, with the reason", () => {

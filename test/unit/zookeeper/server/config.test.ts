@@ -24,6 +24,11 @@ function refusal(text: string): StormLabError {
   throw new Error(`accepted: ${text}`);
 }
 
+it("the ports between servers listen only on the server's own address by default", () => {
+  assert.equal(parseZooConfig(minimal, "zoo.cfg").quorumListenOnAllIps, false);
+  assert.equal(parseZooConfig(`${minimal}quorumListenOnAllIPs=true`, "zoo.cfg").quorumListenOnAllIps, true);
+});
+
 describe("properties", () => {
   it("follow Java's syntax", () => {
     const text = [

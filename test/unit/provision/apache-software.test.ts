@@ -1,0 +1,59 @@
+/** Tests where Apache's programs are kept, and which files of them and of Java are taken. */
+import assert from "node:assert/strict";
+import { dirname } from "node:path";
+import { describe, it } from "node:test";
+import { unpackArchive } from "../../../provision/apache/archive.ts";
+import { artifactsOf } from "../../../provision/apache/maven.ts";
+import { softwareIn } from "../../../provision/apache/software.ts";
+import { javaFiles } from "../../../provision/hosts/containers/java-files.ts";
+import { SimulatedWorld } from "../../../src/base/index.ts";
+
+describe("one of Apache's programs", () => {
+  it("is used where it is only if it is a folder on the same machine", () => {
+    const homeOf = (source: string, isCopied = false) => softwareIn("/lab", "apache-storm", source, isCopied).home;
+    assert.equal(homeOf("/opt/storm"), "/opt/storm");
+    assert.equal(homeOf("/opt/storm", true), "/lab/apache/opt-storm");
+    assert.equal(homeOf("2.8.3"), "/lab/apache/apache-storm-2.8.3");
+  });
+
+  it("is not unpacked if gpg refuses the signature beside its archive", async () => {
+    const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+    const { runtime } = world.start({ host: "a" });
+    world.registerProgram("gpg", async (_, args) => (args.includes("--verify") ? 1 : 0));
+    world.registerProgram("tar", () => assert.fail("it was unpacked"));
+    const unpack = async () => {
+      await runtime.fs.makeDirectory("/dist");
+      for (const name of ["storm.tar.gz", "storm.tar.gz.asc", "KEYS"])
+        await runtime.fs.writeFile(`/dist/${name}`, Buffer.from("x"));
+      await unpackArchive(runtime, softwareIn("/lab", "apache-storm", "/dist/storm.tar.gz"), "/into");
+    };
+    await assert.rejects(world.finish(unpack(), { what: "the refusal" }), {
+      code: "SL-APACHE-ARCHIVE",
+      why: /signature/,
+    });
+  });
+
+  it("comes from its own Maven group", () => {
+    assert.equal(artifactsOf("apache-storm", "2.8.3")[0]?.group, "org.apache.storm");
+    assert.equal(artifactsOf("apache-zookeeper", "3.9.7")[0]?.group, "org.apache.zookeeper");
+  });
+});
+
+it("a container gets Java's launcher, conf and libraries, without compilers and graphics", async () => {
+  const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  const { runtime } = world.start({ host: "a" });
+  const needed = ["bin/java", "conf/net.properties", "lib/modules", "lib/server/libjvm.so"].map(
+    (path) => `/jdk/${path}`,
+  );
+  const select = async () => {
+    for (const path of [...needed, "/jdk/bin/javac", "/jdk/lib/libawt.so", "/jdk/lib/src.zip"]) {
+      await runtime.fs.makeDirectory(dirname(path));
+      await runtime.fs.writeFile(path, Buffer.from("x"));
+    }
+    return javaFiles(runtime, "/jdk");
+  };
+  assert.deepEqual(await world.finish(select(), { what: "the files are selected" }), {
+    paths: needed,
+    libraries: ["/jdk/bin/java", "/jdk/lib/server/libjvm.so"],
+  });
+});

@@ -1,0 +1,63 @@
+/** Tests what is done with the responses of hosts, and what `down` removes there. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { layoutCluster } from "../../../provision/cluster/layout.ts";
+import { partsOf } from "../../../provision/cluster/node-part.ts";
+import { callNode } from "../../../provision/hosts/call-node.ts";
+import { applyDownOnHosts } from "../../../provision/hosts/down.ts";
+import { defaultSpec, type Place } from "../../../provision/index.ts";
+import { planDown } from "../../../provision/plan/make-plan.ts";
+import type { Host } from "../../../provision/site/host.ts";
+import { SimulatedWorld } from "../../../src/base/index.ts";
+
+const layout = layoutCluster(defaultSpec, "/lab/clusters/classroom", true);
+
+describe("a call of storm-lab on a host", () => {
+  function call(...lines: object[]) {
+    const run = async (_: unknown, { onLine }: { onLine: (line: string) => void }) => {
+      for (const line of lines) onLine(JSON.stringify(line));
+      return { code: 0, stdout: "", stderr: "" };
+    };
+    const host = { name: "node1", home: "/lab", run } as unknown as Host;
+    return callNode(host, { do: "observe", layout, files: [], folders: [] });
+  }
+
+  it("returns the answer in the last line", async () => {
+    assert.deepEqual(await call({ answer: { files: [] } }), { files: [] });
+  });
+
+  it("fails when the program ends without an answer", async () => {
+    await assert.rejects(call(), { code: "SL-HOST-PROGRAM" });
+  });
+});
+
+describe("down on hosts", () => {
+  for (const keepsData of [true, false]) {
+    it(keepsData ? "removes nothing there with --keep-data" : "removes the cluster's folder on each host", async () => {
+      const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+      const { runtime } = world.start({ host: "laptop" });
+      const scripts: string[] = [];
+      const released: boolean[] = [];
+      const host = { run: async ([, , script = ""]: string[]) => void scripts.push(script) };
+      const hosts = {
+        hostOf: async () => host,
+        release: async (_: unknown, keep: boolean) => void released.push(keep),
+      };
+      const parts = partsOf(layout).map((part) => ({ ...part, actions: [] }));
+      const { actions } = planDown(
+        "classroom",
+        layout.folder,
+        { running: new Map(), workers: new Map() },
+        keepsData,
+        false,
+      );
+      const plan = { summary: "", actions: [{ kind: "hosts", do: "down", parts }, ...actions] };
+      const down = applyDownOnHosts({ runtime, hosts } as unknown as Place, layout, plan as never, {
+        onStep: () => {},
+      });
+      await world.finish(down, { what: "down ends" });
+      assert.equal(scripts.filter((script) => script.startsWith("rm -rf")).length, keepsData ? 0 : 3);
+      assert.deepEqual(released, [keepsData]);
+    });
+  }
+});
