@@ -10,6 +10,7 @@ import { EdgeIds } from "./edge-ids.ts";
 import type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
 import { EventLogger } from "./event-logger.ts";
 import { BoltExecutor, type Executor, SpoutExecutor } from "./executor.ts";
+import { FailureCleanups } from "./failure-cleanups.ts";
 import { IdleCheck } from "./idle-check.ts";
 import { Loads } from "./loads.ts";
 import { Loop } from "./loop.ts";
@@ -78,12 +79,12 @@ export class TaskRunner {
   private failed = false;
   /** The error of an author's constructor or grouping, thrown while the tasks were made. `open` reports it. */
   private unmade: ComponentFailure | null = null;
-  /** Called to end what the tasks leave behind, when none of their own code is called any more. */
-  private readonly leavings: (() => Promise<unknown>)[] = [];
+  private readonly cleanups: FailureCleanups;
 
   constructor(options: RunnerOptions) {
     const { runtime, plan, topology, remote, listener } = options;
     this.options = options;
+    this.cleanups = new FailureCleanups(runtime.log);
     this.loop = new Loop(runtime.timers, () => this.turns.take());
     this.ids = new EdgeIds(runtime.random);
     this.debugging = new Debugging({ runtime, plan, sightings: options.sightings ?? null });
@@ -298,7 +299,7 @@ export class TaskRunner {
    */
   async stop(): Promise<void> {
     this.halt();
-    if (this.failed) return void (await Promise.all(this.leavings.map((end) => end())));
+    if (this.failed) return this.cleanups.run();
     const { calls } = this;
     for (const { active, tasks } of this.spouts)
       if (active) for (const task of tasks) await calls.close(task.context, () => task.deactivate());
@@ -333,7 +334,7 @@ export class TaskRunner {
       rouse: () => this.executorOfTask.get(taskId)?.rouse(),
       fail: (thrown) => this.fail({ componentId: component.id, taskId, thrown }),
       isBlocked: () => (this.executorOfTask.get(taskId)?.blocked ?? 0) > 0,
-      atFailure: (end) => void (this.leavings.push(end) && this.failed && end()),
+      atFailure: (cleanup) => this.cleanups.add(cleanup),
     });
     if (!isSystemKind(component.kind)) for (const hook of this.options.hooks) context.addTaskHook(hook);
     const outputs = new TaskOutputs(taskId, remote, this.ids, this.loop);
@@ -393,6 +394,6 @@ export class TaskRunner {
     this.loop.stop();
     this.loads.stop();
     for (const executor of [...this.spouts, ...this.bolts, ...this.systemBolts]) executor.stopTicks();
-    if (this.failed) for (const end of this.leavings) void end();
+    if (this.failed) void this.cleanups.run();
   }
 }

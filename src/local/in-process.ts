@@ -165,7 +165,7 @@ export class InProcessTopology {
 
   private end(error: StormLabError): void {
     this.poll.cancel();
-    this.failure = error;
+    this.failure ??= error;
     if (this.over) this.lateFailure ??= error;
     this.over = true;
     this.settle.reject(error);

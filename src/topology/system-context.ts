@@ -11,7 +11,7 @@ export interface SystemContext extends TopologyContext {
   fail(thrown: unknown): void;
   /** True: the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
   isBlocked(): boolean;
-  /** Calls `end` when the worker has failed. `cleanup` and `close` are not called then, and the process may live on. */
+  /** Calls `end` once when the worker has failed, and logs its error. `cleanup` and `close` are not called then. */
   atFailure(end: () => Promise<unknown>): void;
   /**
    * True: the component runs in a process of its own, where `emit` cannot return the task ids. Hooks are told them later, when the worker

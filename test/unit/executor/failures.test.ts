@@ -4,6 +4,7 @@ import {
   BaseRichBolt,
   FailedException,
   ReportedFailedException,
+  systemContext,
   TopologyBuilder,
 } from "../../../src/topology/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
@@ -14,6 +15,19 @@ const numbers = (count: number) => Array.from({ length: count }, (_, index) => [
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
 describe("errors of user code", () => {
+  it("stay the error of the run when a clean-up fails afterwards, and each clean-up runs once", async () => {
+    let cleanups = 0;
+    const source = spout({
+      declares: ["v"],
+      open: (_out, context) =>
+        systemContext(context).atFailure(() => Promise.reject(new Error(`clean-up ${++cleanups}`))),
+      nextTuple: (out) => void out.emit([1]),
+    });
+    const broken = bolt({ execute: () => assert.fail("my mistake") });
+    await assert.rejects(new VirtualCluster().complete(pair(source, broken)), /my mistake/);
+    assert.equal(cleanups, 1);
+  });
+
   const where: ReadonlyArray<readonly [string, () => ReturnType<typeof pair>]> = [
     [
       "a constructor",

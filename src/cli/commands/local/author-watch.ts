@@ -13,6 +13,8 @@ export class AuthorWatch<Run extends { fail(error: StormLabError): void }> {
   readonly failed: Promise<never>;
   /** Once it is set, it gets the errors. */
   run: Run | null = null;
+  /** True: the run has failed and is being closed. An error of storm-lab's own must not replace the first one then. */
+  hasFailed = false;
   /** Ends the catching of what is printed. */
   releasePrints: () => void = () => {};
   private readonly context: CommandContext;
@@ -25,7 +27,7 @@ export class AuthorWatch<Run extends { fail(error: StormLabError): void }> {
     promise.catch(() => {});
     context.claimErrors((thrown) => {
       const error = uncaughtError(thrown);
-      if (error === null) return false;
+      if (error === null) return this.hasFailed;
       if (this.run === null) reject(error);
       else this.run.fail(error);
       return true;
