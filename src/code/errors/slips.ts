@@ -21,6 +21,34 @@ const members: readonly Member[] = [
   ...(["getString", "getStringByField", "getNumber", "getNumberByField", "getValue", "getValueByField"] as const),
 ];
 
+/** Methods of Storm's Java classes that have another form here. */
+const stormsMethods: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    getThisComponentId: "context.thisComponentId",
+    getThisTaskId: "context.thisTaskId",
+    getThisTaskIndex: "context.thisTaskIndex",
+    getThisWorkerPort: "context.thisWorkerPort",
+    getThisWorkerTasks: "context.thisWorkerTasks",
+    getStormId: "context.topologyId",
+    getCodeDir: "context.codeDirectory",
+    getConf: "context.conf",
+    getThisStreams: "context.getComponentStreams(context.thisComponentId)",
+    getThisOutputFields: "context.getComponentOutputFields(context.thisComponentId, streamId)",
+    getThisSources: "context.getSources(context.thisComponentId)",
+    getThisTargets: "context.getTargets(context.thisComponentId)",
+    registerMeter: "context.registerCounter(name)",
+    registerMetric: "context.registerGauge(name, () => value)",
+    inc: "counter.increment()",
+    dec: "counter.increment(-1)",
+    ...Object.fromEntries(
+      ["Integer", "Long", "Short", "Byte", "Double", "Float"].flatMap((type) => [
+        [`get${type}`, "tuple.getNumber(index)"],
+        [`get${type}ByField`, "tuple.getNumberByField(field)"],
+      ]),
+    ),
+  }),
+);
+
 /** Returns null when the error comes from no such slip. */
 export function slipHint(thrown: unknown): Words | null {
   const message = thrown instanceof Error ? thrown.message : "";
@@ -31,6 +59,9 @@ export function slipHint(thrown: unknown): Words | null {
       zh: `先 import：import { ${missing} } from "storm-lab"`,
     };
   const [, called = ""] = /(\w+) is not a function$/.exec(message) ?? [];
+  const ours = stormsMethods.get(called);
+  if (ours !== undefined)
+    return { en: `write ${ours} for Storm's ${called}()`, zh: `Storm 的 ${called}() 在这里写作 ${ours}` };
   const calls = [TopologyBuilder, BoltDeclarer, Object.getPrototypeOf(BoltDeclarer) as typeof BoltDeclarer].flatMap(
     ({ prototype }) => Object.getOwnPropertyNames(prototype),
   );
