@@ -58,10 +58,18 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
     ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !told.has(code)),
     ...exits
       .filter(({ count }) => count >= exitsMin)
-      .map(({ slot, count, lastError, logFile }) =>
-        error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: lastError }, logFile),
+      .map(({ topologyId, slot, count, lastError, logFile }) =>
+        error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: findFirstError(facts, topologyId) ?? lastError }, logFile),
       ),
   ];
+}
+
+/** The last error in a Java worker's log is often only a result of the one that was reported. */
+function findFirstError({ services }: ClusterFacts, topologyId: string): string | undefined {
+  const topology = services?.topologies.find(({ id }) => id === topologyId);
+  return topology?.hasStarted === false
+    ? topology.errors.find(({ component }) => component === "__system")?.text
+    : undefined;
 }
 
 function checkProcesses({ name, processes, faults, services }: ClusterFacts): Finding[] {

@@ -23,7 +23,14 @@ import type { NimbusParts } from "./nimbus-parts.ts";
 import { normalizeConf, normalizeTopology } from "./normalize.ts";
 import { startExecutors } from "./system-topology.ts";
 import { findTopology } from "./topology-names.ts";
-import { invalid, validateBlobs, validateConfText, validateName, validateTopology } from "./validate-topology.ts";
+import {
+  invalid,
+  validateBlobs,
+  validateConfText,
+  validateName,
+  validateStormVersion,
+  validateTopology,
+} from "./validate-topology.ts";
 
 type KnownParts = Pick<NimbusParts, "runtime" | "conf" | "state" | "blobs" | "store" | "inbox" | "leader" | "actions">;
 
@@ -85,6 +92,7 @@ export class Submissions {
     const asked = validateConfText(request.jsonConf, isJava);
     validateTopology(request.topology, { ...conf.values, ...asked }, conf);
     validateBlobs(asked, this.#parts.blobs);
+    if (isJava) validateStormVersion(request.topology, this.#parts.stormVersion);
     const noJava = isJava ? whyNoJava(await this.#parts.state.supervisorInfos()) : null;
     if (noJava !== null)
       throw invalid(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);

@@ -180,3 +180,16 @@ export function invalid(msg: string): Error {
 function shown(name: string): string {
   return shortened(name, 60);
 }
+
+/**
+ * Throws InvalidTopologyException if a client of another major version has serialized the Java topology, since the workers could not read
+ * it. A topology that names no version is accepted. Source: Nimbus.submitTopologyWithOpts of Storm 2.8.
+ */
+export function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
+  const [major, workersMajor] = [submitted ?? ofWorkers, ofWorkers].map((version) => Number.parseInt(version, 10));
+  if (Number.isNaN(major) || Number.isNaN(workersMajor) || major === workersMajor) return;
+  throw invalid(
+    `Topology submitted with storm version ${submitted}, but the workers run Storm ${workersMajor}; ` +
+      "submit the jar with storm-lab submit, which uses the right client",
+  );
+}

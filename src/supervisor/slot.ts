@@ -28,8 +28,8 @@ export interface SlotParts {
   readonly workerTimeoutMs: number;
   /** Is told when a worker of this slot has ended. */
   readonly ended: (topologyId: string, port: number) => void;
-  /** Is told when a worker says that a call of the author's code does not return. */
-  readonly hangs: (topologyId: string, port: number, report: HangReport) => void;
+  /** Gets the errors that a worker cannot report itself: a call that does not return, and a start that has failed. */
+  readonly reportError: (topologyId: string, port: number, report: HangReport) => void;
 }
 
 /** A worker that fails again and again is launched less and less often. */
@@ -164,7 +164,7 @@ export class Slot {
 
   async #passHangOn({ workerId, assignment }: SlotWorker): Promise<void> {
     const report = await this.#parts.files.takeHang(workerId);
-    if (report !== null) this.#parts.hangs(assignment.topology_id, this.port, report);
+    if (report !== null) this.#parts.reportError(assignment.topology_id, this.port, report);
   }
 
   #count({ name }: SlotState, action: SlotAction): void {
@@ -275,8 +275,10 @@ export class Slot {
       const launched = { ended: false };
       this.#launched = launched;
       ended
-        .then(() => {
+        .then((error) => {
           launched.ended = true;
+          if (error !== null)
+            this.#parts.reportError(assignment.topology_id, this.port, { componentId: "__system", error });
           return this.step();
         })
         .catch(() => {});

@@ -180,10 +180,10 @@ class SupervisorDaemon implements RunningDaemon {
       workerTimeoutMs,
       // A worker that was killed has left its last heartbeat: to whoever reads it, it would live on.
       ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),
-      hangs: (topologyId, port, { componentId, error }) => {
+      reportError: (topologyId, port, { componentId, error }) => {
         const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
         const info = { error, error_time_secs, host: this.#settings.host, port };
-        // The worker reports again while the call lasts.
+        // The error comes again while its cause lasts.
         void this.#state.reportError(topologyId, componentId, info).catch(() => {});
       },
     };

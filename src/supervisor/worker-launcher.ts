@@ -14,6 +14,7 @@ import {
   javaWorkerConf,
   loginOf,
 } from "./java-worker.ts";
+import { watchStart } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 import { javaShutdownSecs, type WorkerFiles, type WorkerPid } from "./worker-files.ts";
 
@@ -33,14 +34,16 @@ export interface LauncherOptions {
 
 export interface LaunchedWorker {
   readonly workerId: string;
-  /** Resolves when the worker's process has ended. */
-  readonly ended: Promise<void>;
+  /** Resolves when the worker's process has ended: with the error of a Java worker that failed at its start, otherwise with null. */
+  readonly ended: Promise<string | null>;
 }
 
 /** Storm's key for the ids and ports of the workers that this supervisor has launched. */
 const approvedKey = "approved-workers";
 /** Storm's worker halts itself after this time. */
 const shutdownKey = "supervisor.worker.shutdown.sleep.secs";
+/** Java's exit code after SIGTERM. */
+const terminatedJavaCode = 143;
 
 export class WorkerLauncher {
   readonly #runtime: Runtime;
@@ -87,6 +90,7 @@ export class WorkerLauncher {
     log.info(
       `Launching worker with assignment ${topologyId} for this supervisor ${supervisorId} on port ${port} with id ${workerId}`,
     );
+    const readStartError = java === undefined ? null : await watchStart(fs, artifacts);
     const child: Child = await processes.spawn({
       ...(java === undefined
         ? { program: "storm-lab", args: ["worker", topologyId, supervisorId, String(port), workerId, ...workerArgs] }
@@ -96,7 +100,12 @@ export class WorkerLauncher {
       output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
     });
     await this.#files.recordPid(workerId, child.pid);
-    return { workerId, ended: child.exited.then(({ code, signal }) => this.#ended(workerId, port, code, signal)) };
+    const ended = child.exited.then(({ code, signal }) => {
+      this.#ended(workerId, port, code, signal);
+      const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
+      return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
+    });
+    return { workerId, ended };
   }
 
   /** Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Undefined: it is no Java topology. */

@@ -62,6 +62,11 @@ function checkTopology(topology: TopologyFacts, free: number, reach: Reach): Fin
     found.push(warning("SL-DOCTOR-SLOTS", { topology: name, workers, wanted, free }, on(reach, "list"), more));
   }
   for (const { component, worker, secondsAgo, text } of errors) {
+    if (component === "__system" && !topology.hasStarted) {
+      const values = { topology: name, host: worker, error: text };
+      found.push(error("SL-DOCTOR-WORKER-START", values, worker, on(reach, `get-errors ${shellWord(name)}`)));
+      continue;
+    }
     // A worker that dies again and again is told by the log of its supervisor.
     if (component === "__system" && reach.isOurs) continue;
     const isFile = /ENOENT|no such file|FileNotFoundException/i.test(text);

@@ -11,6 +11,8 @@ export interface TopologyFacts {
   readonly wantedWorkers: number;
   readonly workers: number;
   readonly messageSecs: number;
+  /** True: at least one executor has reported its numbers. */
+  readonly hasStarted: boolean;
   readonly errors: readonly ComponentError[];
   /** The numbers of the last ten minutes. */
   readonly spouts: readonly { readonly id: string; readonly failed: number; readonly completeMs: number }[];
@@ -32,7 +34,8 @@ export async function topologyFacts(
   const wantedWorkers = Number(conf["topology.workers"] ?? 1);
   const messageSecs = Number(conf["topology.message.timeout.secs"] ?? 30);
   const errors = freshErrors(info, clock.nowMs() / 1000);
-  return { id, name, status, wantedWorkers, workers, messageSecs, errors, spouts: spoutsOf(info) };
+  const hasStarted = info.executors.some(({ stats }) => stats !== undefined);
+  return { id, name, status, wantedWorkers, workers, messageSecs, hasStarted, errors, spouts: spoutsOf(info) };
 }
 
 function spoutsOf({ executors }: TopologyInfo): TopologyFacts["spouts"] {

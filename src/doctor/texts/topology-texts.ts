@@ -27,6 +27,17 @@ export const topologyTexts = {
       "解决错误所说的问题；如果是 topology 的代码，终止 topology 后重新提交",
     ],
   ),
+  "SL-DOCTOR-WORKER-START": text(
+    [
+      "a worker of {topology} on {host} ended while it started: {error}",
+      "{topology} 在 {host} 上的 worker 启动时退出了：{error}",
+    ],
+    ["no spout or bolt of this topology runs", "这个 topology 没有任何 spout 或 bolt 在运行"],
+    [
+      "correct what the error names; if it is the topology's code or conf, kill the topology and submit it again",
+      "解决错误所说的问题；如果是 topology 的代码或配置，终止 topology 后重新提交",
+    ],
+  ),
   "SL-DOCTOR-FILE-MISSING": text(
     [
       "{component} of {topology} misses a file on {host}: {error}",

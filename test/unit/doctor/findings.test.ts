@@ -156,6 +156,8 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
   "SL-DOCTOR-COMPONENT-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x" }] }),
   "SL-DOCTOR-TUPLES-FAILED": () => onTopology({ spouts: [{ id: "spout", failed: 12, completeMs: 20_000 }] }),
   "SL-DOCTOR-TUPLES-LATE": () => onTopology({ spouts: [{ id: "spout", failed: 0, completeMs: 20_000 }] }),
+  "SL-DOCTOR-WORKER-START": () =>
+    onTopology({ hasStarted: false, errors: [{ ...failure, component: "__system", text: "InvalidClassException" }] }),
   "SL-DOCTOR-WORKER-LOOP": () =>
     onCluster({
       exits: [

@@ -61,6 +61,7 @@ export const topology: TopologyFacts = {
   wantedWorkers: 2,
   workers: 2,
   messageSecs: 30,
+  hasStarted: true,
   errors: [],
   spouts: [{ id: "spout", failed: 0, completeMs: 20 }],
 };

@@ -5,6 +5,7 @@ import {
   validateBlobs,
   validateConfText,
   validateName,
+  validateStormVersion,
   validateTopology,
 } from "../../../src/nimbus/validate-topology.ts";
 import {
@@ -162,4 +163,12 @@ describe("a topology's structure", () => {
       /more than 3 executors/,
     );
   });
+});
+
+it("a Java topology is refused if its client has another major version than the workers, as by Apache Storm 2.8.3", () => {
+  const validate = (version: object) => () => validateStormVersion(version as never, "2.8.8+storm-lab");
+  for (const storm_version of ["1.2.3", "3.0.0"])
+    assert.throws(validate({ storm_version }), /submitted with storm version/);
+  for (const version of [{}, { storm_version: "2.4.0" }, { storm_version: "Unknown" }])
+    assert.doesNotThrow(validate(version));
 });
