@@ -22,6 +22,7 @@ export {
   projectFile,
 } from "./apache/maven.ts";
 export { packSoftware, unpackSoftware } from "./apache/pack.ts";
+export { launcherClass, writeLauncher, writeSubmitterLogging } from "./apache/shared-files.ts";
 export {
   type ApacheSoftware,
   apacheStormVersion,
@@ -31,7 +32,6 @@ export {
   stormBlobKey,
   stormMajorIn,
 } from "./apache/software.ts";
-export { writeSubmitterLogging } from "./apache/write-logging.ts";
 export {
   type ClusterSpec,
   defaultSpec,

@@ -7,8 +7,8 @@ import { classArchive } from "./class-archive.ts";
 import { getSoftware, install, isThere } from "./get-software.ts";
 import { type Java, javaHere } from "./java.ts";
 import { unpackSoftware } from "./pack.ts";
+import { writeWorkerLogging } from "./shared-files.ts";
 import { apacheStormVersion, softwareIn, stormBlobKey } from "./software.ts";
-import { writeWorkerLogging } from "./write-logging.ts";
 
 /** Writes a blob of the cluster into a file. */
 type Download = (key: string, path: string) => Promise<void>;

@@ -61,6 +61,8 @@ export interface JarProcessOptions {
   readonly home: string;
   /** The folder in `home` with Storm's jars. `lib` has the daemons, too, which the local mode needs. */
   readonly library: "lib" | "lib-worker";
+  /** The folder with the launcher's class. */
+  readonly launcher: string;
   readonly jar: string;
   readonly mainClass: string;
   readonly args: readonly string[];
@@ -79,7 +81,7 @@ export interface JarProcessOptions {
 /** Runs a program that submits a topology. Storm's StormSubmitter reads from system properties what to upload. */
 export function jarProcess({ home, library, jar, jars, artifacts, ...rest }: JarProcessOptions): JavaProcess {
   const args = [
-    ...["-cp", [...stormJars(home, library), jar, ...jars, ...Object.values(artifacts)].join(":")],
+    ...["-cp", [...stormJars(home, library), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(":")],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,
     `-Dstorm.options=${rest.overrides.map(formEncoded).join(",")}`,

@@ -127,8 +127,12 @@ function onlyEntry(value: unknown): readonly [string, unknown] | readonly [] {
 }
 
 const otherClass: Text = {
-  en: "className: ./bolts.ts#MyBolt   for a TypeScript class, or submit the file to Apache Storm",
-  zh: "className: ./bolts.ts#MyBolt   使用 TypeScript 的类；或把文件提交给 Apache Storm",
+  en:
+    "className: ./bolts.ts#MyBolt   for a TypeScript class; for Java classes, pack them and flux-core into a jar: " +
+    "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
+  zh:
+    "className: ./bolts.ts#MyBolt   使用 TypeScript 的类；Java 的类要和 flux-core 一起打进 jar：" +
+    "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
 };
 
 function unknownJavaClass(place: string, className: string): Error {

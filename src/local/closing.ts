@@ -9,11 +9,11 @@ export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () =>
   return within(runtime.timers, closeMsMax, closed, late);
 }
 
-/** `who`: what has not closed. */
-export function closingLate(who: string): StormLabError {
+/** `who`: what has not closed within `waitedMs`. */
+export function closingLate(who: string, waitedMs = closeMsMax): StormLabError {
   return new StormLabError({
     code: "SL-CLOSE-LATE",
-    what: `${who} did not close within ${closeMsMax / 1000} s after the end of the run, so the run ended without it`,
+    what: `${who} did not close within ${waitedMs / 1000} s after the end of the run, so the run ended without it`,
     why: "its close, cleanup or execute does not return; on a cluster, the supervisor kills such a worker",
     hint: "make close and cleanup return quickly",
     exitCode: exitCodes.deadline,

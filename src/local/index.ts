@@ -1,6 +1,7 @@
 /** Runs topologies without a cluster, in this process or in several worker processes on this machine. */
 
 export type { ResultValue, TopologyReport } from "../worker/index.ts";
+export { closingLate } from "./closing.ts";
 export {
   type CompletedTopology,
   type CompleteTopologyOptions,

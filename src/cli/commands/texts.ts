@@ -277,6 +277,10 @@ const texts = {
     zh: "这个程序的 LocalCluster 在端口 {port} 上开了 ZooKeeper 服务器，其他机器也能访问",
   },
   onCluster: { en: "on a cluster", zh: "在集群上运行" },
+  ownCluster: {
+    en: "This program makes its own LocalCluster. To run it on a cluster, let it call StormSubmitter.submitTopology instead.",
+    zh: "这个程序自己创建了 LocalCluster。要在集群上运行，请改为调用 StormSubmitter.submitTopology。",
+  },
   toBeLoaded: { en: "{file} to be loaded", zh: "{file} 加载完" },
   toOpen: { en: "{components} to open", zh: "{components} 打开" },
   stillWaiting: {

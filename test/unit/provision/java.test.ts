@@ -77,6 +77,9 @@ describe("Apache Storm 3", () => {
     const rest = { home: "/s", config: "/c/storm.yaml", overrides: [], logFolder: "/l", childOptions: [], flags: [] };
     const jar = { library: "lib-worker", jar: "/a.jar", mainClass: "A", args: [], jars: [], artifacts: {} } as const;
     assert.match(stormProcess("nimbus", rest).args.join(" "), /:\/s\/lib-common\/\*:\/s\/lib\/\*:/);
-    assert.match(jarProcess({ ...rest, ...jar }).args.join(" "), /:\/s\/lib-common\/\*:\/s\/lib-worker\/\*:/);
+    assert.match(
+      jarProcess({ ...rest, ...jar, launcher: "/l" }).args.join(" "),
+      /:\/s\/lib-common\/\*:\/s\/lib-worker\/\*:/,
+    );
   });
 });

@@ -47,21 +47,30 @@ export function notForJars(option: string): StormLabError {
 
 type JarCommand = "submit" | "local";
 
-/** Returns the class that the user names. Throws SL-JAR-CLASS if there is none, and SL-JAR-STORM if the jar contains Storm. */
+/**
+ * Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none, and
+ * SL-JAR-STORM if the jar contains Storm.
+ */
 export function requireClass(
   command: JarCommand,
   jar: string,
-  mainClass: string | undefined,
+  rest: readonly string[],
   classes: ReadonlySet<string>,
 ): string {
-  if (mainClass === undefined || mainClass.startsWith("-")) throw noClass(command, jar, classes);
+  const [mainClass] = rest;
+  if (mainClass === undefined || mainClass.startsWith("-")) throw noClass(command, jar, rest, classes);
   if (classes.has("org.apache.storm.Config")) throw stormInside(jar);
   // On a cluster the class may also be one of Storm's own.
-  if (command === "local" && !classes.has(mainClass)) throw wrongClass(command, jar, mainClass, classes);
+  if (command === "local" && !classes.has(mainClass)) throw wrongClass(command, jar, rest, classes);
   return mainClass;
 }
 
-function noClass(command: JarCommand, jar: string, classes: ReadonlySet<string>): StormLabError {
+function noClass(
+  command: JarCommand,
+  jar: string,
+  args: readonly string[],
+  classes: ReadonlySet<string>,
+): StormLabError {
   const file = basename(jar);
   return new StormLabError({
     code: "SL-JAR-CLASS",
@@ -70,7 +79,7 @@ function noClass(command: JarCommand, jar: string, classes: ReadonlySet<string>)
       en: "a jar has many classes; one of them submits the topology",
       zh: "jar 里有很多类，其中一个负责提交 topology",
     },
-    hint: `storm-lab ${command} ${shellWord(jar)} ${likelyClass(classes) ?? "CLASS"}`,
+    hint: formatCommand(command, [jar, likelyClass(classes) ?? "CLASS"], args),
     exitCode: exitCodes.usage,
   });
 }
@@ -78,7 +87,7 @@ function noClass(command: JarCommand, jar: string, classes: ReadonlySet<string>)
 export function wrongClass(
   command: JarCommand,
   jar: string,
-  mainClass: string,
+  [mainClass = "", ...args]: readonly string[],
   classes: ReadonlySet<string>,
 ): StormLabError {
   const file = basename(jar);
@@ -90,26 +99,8 @@ export function wrongClass(
     hint:
       meant === undefined
         ? { en: `jar tf ${shellWord(jar)} lists what is in it`, zh: `jar tf ${shellWord(jar)} 会列出其中的内容` }
-        : `storm-lab ${command} ${shellWord(jar)} ${meant}`,
+        : formatCommand(command, [jar, meant], args),
     exitCode: exitCodes.usage,
-  });
-}
-
-/** `code` is null if a signal ended the program. */
-export function programFailed(jar: string, mainClass: string, code: number | null): StormLabError {
-  const how =
-    code === null
-      ? { en: "was ended by a signal", zh: "被信号结束" }
-      : { en: `ended with exit code ${code}`, zh: `以退出码 ${code} 结束` };
-  return new StormLabError({
-    code: "SL-JAR-FAILED",
-    what: { en: `${mainClass} of ${basename(jar)} ${how.en}`, zh: `${basename(jar)} 的 ${mainClass} ${how.zh}` },
-    why: { en: "Java's own message is above", zh: "原因见上面 Java 的输出" },
-    hint: {
-      en: "correct the program or its arguments; add missing classes with --jars or --artifacts",
-      zh: "改正程序或它的参数；缺少的类用 --jars 或 --artifacts 添加",
-    },
-    exitCode: exitCodes.refused,
   });
 }
 
@@ -160,6 +151,32 @@ function stormInside(jar: string): StormLabError {
       zh: "在 pom.xml 里给 Storm 写上 <scope>provided</scope>，再重新构建 jar",
     },
     exitCode: exitCodes.usage,
+  });
+}
+
+/** Options of the program stand after two dashes, so that storm-lab takes none of them for its own. */
+export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
+  const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
+  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(shellWord).join(" ")}`;
+}
+
+/** `home`: the folder that STORM_HOME or --storm-home names. */
+export function stormTooOld(home: string, version: string): StormLabError {
+  return new StormLabError({
+    code: "SL-APACHE-HOME",
+    what: {
+      en: `Apache Storm ${version} is too old to run a jar here`,
+      zh: `Apache Storm ${version} 太旧，无法在这里运行 jar`,
+    },
+    why: {
+      en: `STORM_HOME or --storm-home names ${home}, but storm-lab needs Storm 2 or later`,
+      zh: `STORM_HOME 或 --storm-home 指向 ${home}，而 storm-lab 需要 Storm 2 或更新的版本`,
+    },
+    hint: {
+      en: "unset STORM_HOME   and leave out --storm-home; then storm-lab gets the right Storm itself",
+      zh: "unset STORM_HOME   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm",
+    },
+    exitCode: exitCodes.preflight,
   });
 }
 

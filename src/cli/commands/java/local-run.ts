@@ -5,13 +5,14 @@
 
 import { gunzipSync } from "node:zlib";
 import { pathWithStormLab } from "../../../../provision/index.ts";
-import { type Child, pause, type Runtime, type StormLabError } from "../../../base/index.ts";
-import { inFlowOrder, type LocalRun, type TopologyReport } from "../../../local/index.ts";
+import { type Child, pause, type Runtime, type StormLabError, within } from "../../../base/index.ts";
+import { closingLate, inFlowOrder, type LocalRun, type TopologyReport } from "../../../local/index.ts";
 import { type CountedTopology, readNumbers } from "../../../nimbus/index.ts";
 import { type ClusterState, NodePlaces, openClusterState, stormDistFiles } from "../../../state/index.ts";
 import { topologyNameOf } from "../../../topology/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../wire/thrift/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
+import { ErrorOutput } from "./program-failure.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
@@ -21,8 +22,8 @@ export interface JavaRunOptions {
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
   /** Called when the program opens a ZooKeeper server of Apache's, which listens on every address. */
   readonly onOpenPort: (port: number) => void;
-  /** The error of a program that ended with this exit code. */
-  readonly failed: (code: number | null) => StormLabError;
+  /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
+  readonly failed: (code: number | null, errors: string) => StormLabError;
 }
 
 interface Code {
@@ -42,6 +43,8 @@ const idleMs = 5000;
 const pendingIdleMs = 40_000;
 /** Longer than anybody waits. This process ends the program before. */
 const ttlSecs = 10 ** 7;
+/** The time for `close` and `cleanup` of all components. Storm itself takes about a second for each worker. */
+const closeMs = 15_000;
 const empty = new Uint8Array();
 const mark = "storm-lab: ";
 
@@ -73,18 +76,22 @@ function localRun(program: JavaProgram, { id, topology }: Found): LocalRun {
     name: topologyNameOf(id),
     workers: 1,
     warnings: [],
+    hasOwnCluster: program.hasOwnCluster,
     flow: inFlowOrder(components),
     completed: program.completed(),
     open: async () => {},
     awaited: () => "the Java program",
     report: () => program.report,
     fail: () => {},
-    stop: () => program.stop().then(() => null),
+    stop: () => program.stop(),
   };
 }
 
 export class JavaProgram {
   report: TopologyReport = { results: {}, components: {} };
+  /** True once the program has made a LocalCluster of its own. */
+  hasOwnCluster = false;
+  readonly #errors = new ErrorOutput();
   readonly #options: JavaRunOptions;
   readonly #folder: string;
   readonly #states = new Map<number, ClusterState>();
@@ -119,14 +126,16 @@ export class JavaProgram {
       `-Djava.io.tmpdir=${folder}/tmp`,
       `-Dlog4j.configurationFile=${folder}/log4j2.xml`,
       `-Dstorm.local.sleeptime=${ttlSecs}`,
+      `-Dstorm-lab.stop.file=${folder}/stop`,
       `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
     ];
     const env = { PATH: await pathWithStormLab(runtime, `${folder}/bin`) };
     const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, output: "pipe" });
     this.#child = child;
     child.onOutput((stream, line) => {
-      if (line.startsWith(mark)) this.#hear(line.slice(mark.length));
-      else onOutput(stream, line);
+      if (line.startsWith(mark)) return this.#hear(line.slice(mark.length));
+      if (stream === "stderr") this.#errors.add(line);
+      onOutput(stream, line);
     });
     void child.exited.then(({ code }) => {
       this.#exitCode = code;
@@ -162,26 +171,38 @@ export class JavaProgram {
     }
   }
 
-  /** May be called repeatedly. */
-  async stop(): Promise<void> {
+  /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE if they have not closed in time. May be called repeatedly. */
+  async stop(): Promise<StormLabError | null> {
+    const late = await this.#closeComponents();
     this.#child?.signal("SIGKILL");
     await this.#child?.exited;
     for (const state of this.#states.values()) await state[Symbol.asyncDispose]();
     this.#states.clear();
     await this.#stopServer();
     await this.#options.runtime.fs.remove(this.#folder);
+    return late;
+  }
+
+  /** The launcher watches for the stop file. */
+  async #closeComponents(): Promise<StormLabError | null> {
+    if (this.#child === null || this.#exitCode !== undefined || this.#codes.size === 0) return null;
+    const { fs, timers } = this.#options.runtime;
+    await fs.writeFile(`${this.#folder}/stop`, empty);
+    const closed = this.#child.exited.then((): StormLabError | null => null);
+    return within(timers, closeMs, closed, () => closingLate("a Java spout or bolt", closeMs));
   }
 
   /** Throws when the program has failed. */
   #isOver(): boolean {
     if (this.#exitCode === undefined) return false;
-    if (this.#exitCode !== 0) throw this.#options.failed(this.#exitCode);
+    if (this.#exitCode !== 0) throw this.#options.failed(this.#exitCode, this.#errors.text);
     return true;
   }
 
   #hear(told: string): void {
     const port = Number(/^Starting inprocess zookeeper at port (\d+)/.exec(told)?.[1] ?? 0);
     if (port > 0) {
+      this.hasOwnCluster = true;
       this.#options.onOpenPort(port);
       this.#states.set(port, this.#open(port));
     }

@@ -10,12 +10,13 @@ import {
   softwareIn,
   stormBlobKey,
 } from "../../../../provision/index.ts";
-import type { Runtime } from "../../../base/index.ts";
+import { namesIn, type Runtime } from "../../../base/index.ts";
 import { keepBlob, type NimbusClient } from "../../../client/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { clusterHome } from "../cluster/place.ts";
 import { uploadBar } from "../submitted.ts";
 import { commandSay } from "../texts.ts";
+import { stormTooOld } from "./jar-errors.ts";
 
 /** `asked`: the value of --storm-home, or undefined. Without it, STORM_HOME counts, and then `usual`: a version, an archive or a folder. */
 export function stormAsked(asked: unknown, usual: string): ApacheSoftware {
@@ -24,12 +25,22 @@ export function stormAsked(asked: unknown, usual: string): ApacheSoftware {
   return softwareIn(clusterHome(), "apache-storm", isPath ? resolve(source) : source);
 }
 
-/** Returns its folder, and first downloads it if it is missing. */
+/** Returns the version in the names of Storm's jars, or null. Storm 1 has only storm-core. */
+export async function readStormVersion({ fs }: Runtime, home: string): Promise<string | null> {
+  const versions = (await namesIn(fs, `${home}/lib`)).map(
+    (name) => /^storm-(?:client|core)-(\d.*)\.jar$/.exec(name)?.[1],
+  );
+  return versions.find((version) => version !== undefined) ?? null;
+}
+
+/** Returns its folder, and first downloads it if it is missing. Throws SL-APACHE-HOME for a folder of Storm 0 or 1. */
 export async function stormHome(
   { globals, stderr }: CommandContext,
   runtime: Runtime,
   software: ApacheSoftware,
 ): Promise<string> {
+  const version = await readStormVersion(runtime, software.home);
+  if (version !== null && /^[01]\./.test(version)) throw stormTooOld(software.home, version);
   if (await isThere(runtime, software)) return software.home;
   const say = commandSay({ globals });
   const size = kindOf(software.source) === "version" ? ` ${say("stormSize")}` : "";

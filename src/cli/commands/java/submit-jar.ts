@@ -7,8 +7,10 @@ import {
   apacheStormVersion,
   clusterNames,
   jarProcess,
+  launcherClass,
   loadCluster,
   siteOf,
+  writeLauncher,
   writeSubmitterLogging,
 } from "../../../../provision/index.ts";
 import { type Child, exitCodes, type Runtime } from "../../../base/index.ts";
@@ -22,9 +24,10 @@ import { placed, tellNext, tellSubmitted } from "../submitted.ts";
 import { commandSay, warn } from "../texts.ts";
 import { artifactsOptions, filesOf } from "./artifacts.ts";
 import { javaFor } from "./bytecode.ts";
-import { noJavaThere, notForJars, programFailed, requireClass, submissionBroken, wrongClass } from "./jar-errors.ts";
+import { noJavaThere, notForJars, requireClass, submissionBroken, wrongClass } from "./jar-errors.ts";
 import { javaOptions } from "./java-program.ts";
-import { giveStorm, stormAsked, stormHome } from "./storm-home.ts";
+import { ErrorOutput, programFailed } from "./program-failure.ts";
+import { giveStorm, readStormVersion, stormAsked, stormHome } from "./storm-home.ts";
 import { wayToNimbus } from "./way-to-nimbus.ts";
 
 /** `storm jar` handles these options itself. */
@@ -38,11 +41,9 @@ const quickStart = "-XX:TieredStopAtLevel=1";
 
 /** This is in Java's stack when the connection breaks during the submission itself. */
 const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
-const errorCharactersMax = 16_000;
 
 export async function submitJar(context: CommandContext, input: CommandInput, jar: string): Promise<number> {
   const { options, rest } = input;
-  const args = rest.slice(1);
   for (const option of ["name", "inactive", "dryRun"]) if (options[option] !== undefined) throw notForJars(option);
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, commandSay(context)("mavensOption", { option }));
@@ -57,7 +58,7 @@ export async function submitJar(context: CommandContext, input: CommandInput, ja
   const found = new Map<string, JarClasses>();
   for (const path of [jar, ...jars]) found.set(path, await classesInJar(runtime.fs, path));
   const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));
-  const mainClass = requireClass("submit", jar, rest[0], classes);
+  const mainClass = requireClass("submit", jar, rest, classes);
   await using client = new NimbusClient({ runtime, conf, signal: context.interrupted, onRetry: tellsRetry(context) });
   const { engine, whyNoJava, oldestJava, stormVersion, callBytesMax } = await javaEngineOf(client.calls);
   const place = placeOf(context, runtime, { onlyLooks: true });
@@ -79,15 +80,19 @@ export async function submitJar(context: CommandContext, input: CommandInput, ja
   await using way = await wayToNimbus(context, seat, client.calls);
   const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, clusterHome())}`;
   const words = jarProcess({
-    ...{ home, library: "lib-worker", jar, mainClass, args, jars, artifacts, config: way.config },
+    ...{ home, library: "lib-worker", jar, jars, artifacts, config: way.config },
+    ...{ launcher: await writeLauncher(runtime, clusterHome()), mainClass: launcherClass, args: rest },
     overrides: [...((options.conf ?? []) as readonly string[]), `${runKey}=${run}`],
     flags: [quickStart, logging, ...javaOptions(process.env.STORM_JAR_JVM_OPTS)],
   });
   const { code, errors } = await runJava(context, runtime, java, words.args);
   if (context.interrupted.aborted) return exitCodes.interrupted;
   if (code !== 0 && brokenSubmission.test(errors)) throw submissionBroken(callBytesMax);
-  if (code !== 0)
-    throw classes.has(mainClass) ? programFailed(jar, mainClass, code) : wrongClass("submit", jar, mainClass, classes);
+  if (code !== 0 && !classes.has(mainClass)) throw wrongClass("submit", jar, rest, classes);
+  if (code !== 0) {
+    const stormVersion = (await readStormVersion(runtime, home)) ?? version;
+    throw programFailed({ command: "submit", jar, mainClass, args: rest.slice(1), stormVersion }, code, errors);
+  }
   const submitted = await submittedBy(run, before, client);
   if (submitted.length === 0) warn(context, commandSay(context)("nothingSubmitted", { program: mainClass }));
   const bytes = (await runtime.fs.stat(jar))?.size ?? 0;
@@ -109,7 +114,7 @@ async function submittedBy(run: string, before: ReadonlySet<string>, { calls }: 
   return names;
 }
 
-/** Returns the program's exit code, which is null after a signal, and the end of its standard error. */
+/** Returns the program's exit code, which is null after a signal, and the part of its standard error that explains a failure. */
 async function runJava(
   { globals, stderr, interrupted }: CommandContext,
   runtime: Runtime,
@@ -119,12 +124,12 @@ async function runJava(
   // With JSON, standard output is only for the list of submitted topologies.
   const output = globals.output === "text" ? "terminal" : "pipe";
   const child: Child = await runtime.processes.spawn({ program, args, output, pipesErrors: true });
-  let errors = "";
+  const errors = new ErrorOutput();
   child.onOutput((_stream, line) => {
     stderr.write(`${line}\n`);
-    errors = `${errors}${line}\n`.slice(-errorCharactersMax);
+    errors.add(line);
   });
   interrupted.addEventListener("abort", () => child.signal("SIGTERM"));
   const { code } = await child.exited;
-  return { code, errors };
+  return { code, errors: errors.text };
 }

@@ -59,6 +59,9 @@ export async function runLocal(context: CommandContext, words: LocalWords, load?
     }
     slow.cancel();
     author.run = run;
+    run.completed.catch(() => {
+      author.hasFailed = true;
+    });
     screen.begin(run);
     await runToItsEnd(context, { runtime, run, screen, words });
   } catch (error) {
@@ -110,7 +113,7 @@ async function runToItsEnd(context: CommandContext, scene: Scene): Promise<void>
     const failure = await run.stop();
     if (report === null) screen.note(screen.say("stoppedBeforeOpen", { seconds: elapsed.toFixed(1) }));
     else {
-      const last = lastLines(words, elapsed, interrupted.aborted, screen.say);
+      const last = lastLines(words, run, elapsed, interrupted.aborted, screen.say);
       endRun(context, { live: screen.live, flow: run.flow }, report, elapsed, last);
     }
     if (failure === null) return;
@@ -158,9 +161,10 @@ function watch(runtime: Runtime, run: LocalRun, screen: Screen, seconds: () => n
   });
 }
 
-function lastLines(words: LocalWords, seconds: number, isStopped: boolean, say: CommandSay): string[] {
+function lastLines(words: LocalWords, run: LocalRun, seconds: number, isStopped: boolean, say: CommandSay): string[] {
   const lines = [say(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
   if (isStopped) return lines;
+  if (run.hasOwnCluster === true) return [...lines, say("ownCluster")];
   return [
     ...lines,
     `${say("next")}:`,

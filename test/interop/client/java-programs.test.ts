@@ -1,0 +1,73 @@
+/** Runs Java programs that fail, or that print their result only at the end. The user's own first error must be the one that is shown. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
+import { findingsOf } from "../../e2e/doctor-answers.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { compiled, jarOf } from "../word-count-jar.ts";
+
+const refused = 11;
+
+describe("a student's Java program", { skip: interopSkipped }, () => {
+  let lab: ClusterHome;
+  before(async () => {
+    lab = await clusterHome();
+    await shareStorm(lab.home);
+    const classes = await compiled(lab.directory.join("classes"), [join(import.meta.dirname, "programs.java")]);
+    await jarOf(lab.directory.join("app.jar"), classes, ["."]);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  it("prints in cleanup() at the end of a local run", async () => {
+    const output = await lab.run(["local", "app.jar", "Student", "submit"]);
+    assert.match(output, /^counted \{a=2, b=2\}$/m);
+    assert.match(output, /storm-lab submit app\.jar Student submit$/m);
+  });
+
+  it("does so with its own LocalCluster, too, and is not told to submit", async () => {
+    const output = await lab.run(["local", "app.jar", "Student", "own-cluster"]);
+    assert.match(output, /^counted \{a=2, b=2\}$/m);
+    assert.match(output, /makes its own LocalCluster/);
+    assert.doesNotMatch(output, /storm-lab submit/);
+  });
+
+  it("ends a local run when main throws after it has made a LocalCluster", async () => {
+    const errors = await lab.run(["local", "app.jar", "Student", "misspelt"], refused);
+    assert.match(errors, /SL-JAR-FAILED Student of app\.jar threw \w*InvalidTopologyException: .*leters/);
+  });
+
+  describe("on a cluster", () => {
+    before(async () => {
+      await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
+      await lab.up("--file", "small.yaml");
+    });
+
+    it("ends submit when main throws, although another thread goes on", async () => {
+      const errors = await lab.run(["submit", "app.jar", "Student", "thread"], refused);
+      assert.match(errors, /threw IllegalStateException: my mistake\n.* thrown at Student\.main\(programs\.java:\d+\)/);
+    });
+
+    it("is told what to type for a missing argument, a wrong class and a taken name", async () => {
+      assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /got 0 argument/);
+      await lab.typed(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
+      await lab.typed(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));
+      await lab.until(["list"], /^(?![\s\S]*letters)/);
+    });
+
+    it("has the error of a worker that dies before its components start in get-errors, status and doctor", async () => {
+      const cause = /IllegalStateException: no dictionary/;
+      await lab.run(["submit", "app.jar", "Student", "unreadable", "--no-wait"]);
+      await lab.until(["get-errors", "unreadable"], cause);
+      assert.match(await lab.run(["status"]), cause);
+      const findings = await findingsOf(lab.start(["doctor", "-o", "json"]));
+      assert.match(findings.find(({ code }) => code === "SL-DOCTOR-WORKER-START")?.what ?? "", cause);
+    });
+  });
+});
+
+function findHint(errors: string): string {
+  return /^ {2}try {2}(storm-lab .*)$/m.exec(errors)?.[1] ?? assert.fail(errors);
+}
