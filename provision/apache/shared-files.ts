@@ -14,7 +14,7 @@ export async function writeSubmitterLogging(runtime: Runtime, base: string): Pro
   return keep(runtime, `${base}/submitter-log4j2.xml`, Buffer.from(submitterLogging));
 }
 
-/** The class that runs the program in a jar; see StormLabLauncher.java. Its arguments are the program's class and arguments. */
+/** The class that runs the program in a jar; see StormLabLauncher.java. It takes the program's class and arguments. */
 export const launcherClass = "StormLabLauncher";
 
 /** Returns the folder that must be on the class path. `base`: STORM_LAB_HOME. */

@@ -1,7 +1,7 @@
 /** Finds out why a Java worker has ended before its components started. Storm's worker writes that only into its log. */
 import { type FileSystem, formatJavaException, readJavaException } from "../base/index.ts";
 
-/** A worker logs its configuration first. Its error comes within this much. */
+/** A worker logs its configuration first. The error comes within this much. */
 const readBytesMax = 512 * 1024;
 const framesMax = 10;
 /** From these lines on, Storm's worker reports errors itself. Source: BoltExecutor and SpoutExecutor of Storm 2.8. */

@@ -1,4 +1,4 @@
-/** A bolt of the user's throws beside each of storm-lab's own spouts and bolts that holds something open. Its error must be the only one. */
+/** The user's bolt throws beside those of storm-lab's own spouts and bolts that hold something open. That error must be the only one. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
