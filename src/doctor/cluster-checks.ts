@@ -64,12 +64,11 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
   ];
 }
 
-/** The last error in a Java worker's log is often only a result of the one that was reported. */
+/** The last error in a Java worker's log is often only a result of the reported one. That counts while no component has failed. */
 function findFirstError({ services }: ClusterFacts, topologyId: string): string | undefined {
   const topology = services?.topologies.find(({ id }) => id === topologyId);
-  return topology?.hasStarted === false
-    ? topology.errors.find(({ component }) => component === "__system")?.text
-    : undefined;
+  const [only, ...others] = topology?.hasStarted === false ? topology.errors : [];
+  return only?.component === "__system" && others.length === 0 ? only.text : undefined;
 }
 
 function checkProcesses({ name, processes, faults, services }: ClusterFacts): Finding[] {
