@@ -49,12 +49,7 @@ describe("the DRPC labs on a cluster", () => {
       const under = Array.from({ length: 200 }, (_, each) => call(`${id} ${each}`));
       process.kill(pid ?? 0, "SIGKILL");
       const ends = await Promise.all(under);
-      const told = ends.filter((end) => end !== "right");
-      assertEvery(
-        told,
-        (end) => ["FAILED_REQUEST", "SL-RPC-LOST", "SL-DRPC-NO-SERVER"].includes(end),
-        `${told.length} calls were not answered: ${[...new Set(told)].join(", ")}`,
-      );
+      assertEvery(ends, (end) => ["right", "FAILED_REQUEST", "SL-RPC-LOST", "SL-DRPC-NO-SERVER"].includes(end), id);
       await lab.run(["start"]);
       // Calls fail as long as the killed worker is away, and nothing above waits for it.
       await eventually(
