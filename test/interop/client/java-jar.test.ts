@@ -95,6 +95,6 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     assert.match(wrong.stderr, /SL-JAR-CLASS.*has no class org\.example\.wordcount/);
     assert.match(wrong.stderr, /storm-lab submit .*\.jar WordCount/);
     const failed = await submit(["--jars", jars.counting, jars.jar, "WordCount", "words"], 11);
-    assert.match(failed.stderr, /ArrayIndexOutOfBoundsException[\s\S]*SL-JAR-FAILED.*ended with exit code 1/);
+    assert.match(failed.stderr, /SL-JAR-FAILED.* threw ArrayIndexOutOfBoundsException.*\n.* got 1 argument/);
   });
 });
