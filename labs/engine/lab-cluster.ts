@@ -25,6 +25,8 @@ export interface WorkerCounts {
     readonly executed: number;
     readonly acked: number;
     readonly failed: number;
+    /** For a bolt: the acked tuples that belonged to a tuple tree. Absent on Apache Storm. */
+    readonly trackedAcks?: number;
     /** For a spout: tuples that are neither acked nor failed. */
     readonly pending: number;
   }[];
@@ -114,10 +116,15 @@ export class LabCluster {
     return values.reduce<number>((sum, value) => sum + Number(value), 0);
   }
 
-  /** Returns the end of a worker's log. */
+  /** Returns the end of a worker's log, and nothing while the worker has not begun one. */
   async workerLog(topologyId: string, host: string, port: number): Promise<string> {
     const query = { file: `${topologyId}/${port}/worker.log`, host, length: String(logBytes) };
-    return (await this.ui.log("log", { query, signal: this.#signal })).text;
+    try {
+      return (await this.ui.log("log", { query, signal: this.#signal })).text;
+    } catch (error) {
+      if (isStormLabError(error, "SL-UI-REFUSED") && /\b404\b/.test(error.message)) return "";
+      throw error;
+    }
   }
 
   /** Returns how the calls of a function ended. Rejects with NetError when the DRPC server is away. */

@@ -117,7 +117,7 @@ export interface Proof {
   readonly fails: RegExp;
   /** Does the step. */
   readonly solution: readonly Act[];
-  /** What is proven after the solution. Each is checked once. */
+  /** What is proven after the solution. Each is checked once, or, on a cluster, until the result is as intended. */
   readonly further?: readonly FurtherProof[];
 }
 

@@ -83,9 +83,10 @@ export async function proveLab(proving: Proving): Promise<boolean> {
     if (!(await stage(proving, step, given, "solution", ({ met }) => met))) return false;
     for (const { name, acts: further, check, fails } of proof.further ?? []) {
       for (const each of further) await act(each);
-      const { met, seen } = await asked(check === undefined ? step : { ...step, check }, given);
-      const ok = fails === undefined ? met : !met && fails.test(seen.en);
-      proving.onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: seen.en });
+      const wanted = ({ met, seen }: Evidence) => (fails === undefined ? met : !met && fails.test(seen.en));
+      // A cluster needs some time to show the result. Files alone always give the same answer.
+      const limitMs = lab.needs === null ? 0 : stageMs;
+      const ok = await stage(proving, check === undefined ? step : { ...step, check }, given, name, wanted, limitMs);
       if (!ok || proving.interrupted.aborted) return false;
     }
   }
@@ -121,15 +122,16 @@ async function stage(
   given: () => Promise<Asked>,
   name: StageReport["stage"],
   wanted: (evidence: Evidence) => boolean,
+  limitMs = stageMs,
 ): Promise<boolean> {
   const { clock, timers } = runtime;
-  const deadlineMs = clock.monotonicMs() + stageMs;
+  const deadlineMs = clock.monotonicMs() + limitMs;
   let metLooks = 0;
   for (;;) {
     const evidence = await asked(step, given);
     const ok = wanted(evidence);
     metLooks = evidence.met ? metLooks + 1 : 0;
-    const isOver = ok || metLooks > metLooksMax || interrupted.aborted || clock.monotonicMs() > deadlineMs;
+    const isOver = ok || metLooks > metLooksMax || interrupted.aborted || clock.monotonicMs() >= deadlineMs;
     if (isOver) {
       onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: evidence.seen.en });
       return ok;

@@ -10,6 +10,13 @@ export interface Counted {
   readonly isWhole: boolean;
 }
 
+/** What the tasks of a bolt have acked. `tracked` counts the tuples that belonged to a tuple tree. */
+export interface BoltAcks {
+  readonly id: string;
+  readonly acked: number;
+  readonly tracked: number;
+}
+
 /** A Java spout that has emitted nothing for this time has nothing to read. Before, its worker may still be starting. */
 const silentSecs = 30;
 
@@ -22,6 +29,25 @@ export async function countedBy(cluster: LabCluster, running: UiTopology): Promi
     spouts,
     isWhole: spouts.length === running.spouts.reduce((sum, { tasks }) => sum + tasks, 0),
   };
+}
+
+export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopology): Promise<BoltAcks[]> {
+  const ids = bolts.map(({ boltId }) => boltId);
+  if (await cluster.isJava(id)) return Promise.all(ids.map((boltId) => readJavaAcks(cluster, id, boltId)));
+  const tasks = (await cluster.published(id)).flatMap((report) => report.tasks);
+  return ids.map((boltId) => {
+    const own = tasks.filter(({ componentId }) => componentId === boltId);
+    // A component in Apache Storm's worker does not know the trees of its tuples.
+    const tracked = own.reduce((sum, { acked, trackedAcks = acked }) => sum + trackedAcks, 0);
+    return { id: boltId, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked };
+  });
+}
+
+/** A bolt tells the acker of each tuple that belongs to a tree. */
+async function readJavaAcks(cluster: LabCluster, topologyId: string, id: string): Promise<BoltAcks> {
+  const { inputStats = [], outputStats } = await cluster.ui.component(topologyId, id, { query: { sys: "true" } });
+  const acked = inputStats.find(({ stream }) => stream === "default")?.acked ?? 0;
+  return { id, acked, tracked: outputStats.find(({ stream }) => stream === "__ack_ack")?.emitted ?? 0 };
 }
 
 async function countedInJava(cluster: LabCluster, { id, workers, spouts }: UiTopology): Promise<Counted> {

@@ -25,6 +25,8 @@ const acked = [
   added("WordCountBolt", "+ map);", "        collector.ack(tuple);"),
 ];
 
+const noAnchor = javaEdit("SplitBolt", "emit(tuple, new Values", "emit(new Values");
+
 export const wordCountInJava: JavaParts = {
   files: ["word-count/text/sample.txt"],
   edits: [once, ...together, ...acked],
@@ -51,7 +53,13 @@ export const wordCountInJava: JavaParts = {
     log: { proof: { starter: [kill], fails: /^no topology wordcount2 runs/, solution: [submit] } },
     once: { proof: { fails: /^118 words counted, the text has 59/, solution: [once, ...again] } },
     together: { proof: { fails: /^\d+ of 47 words .*; grouping SHUFFLE/, solution: [...together, ...again] } },
-    acked: { proof: { fails: /^0 of 8 lines acked/, solution: [...acked, ...again] } },
+    acked: {
+      proof: {
+        fails: /^0 of 8 lines acked/,
+        solution: [...acked, ...again],
+        further: [{ name: 'mistake "anchors no word"', acts: [noAnchor, ...again], fails: /^8 of 8 .* not anchored/ }],
+      },
+    },
   },
 };
 

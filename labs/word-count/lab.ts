@@ -1,8 +1,9 @@
 /** Lab 2: the tutorial's word count and its traps: a missing file, a file that is read twice, scattered counts, and tuples without acks. */
 
+import type { UiTopology } from "../../src/client/index.ts";
 import { isSystemId } from "../../src/client/ui-picture.ts";
 import { type Act, type Asked, type ClusterLab, type Evidence, type LabCluster, spoutError } from "../engine/index.ts";
-import { type Counted, countedBy } from "./counted.ts";
+import { type BoltAcks, type Counted, countedBy, readBoltAcks } from "./counted.ts";
 
 const topology = "wordcount2";
 const text = "sample.txt";
@@ -14,6 +15,14 @@ const look = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
 /** Java workers log their settings in braces, too, but not all of those are numbers. */
 const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/;
 const nothingRuns = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
+
+const noAnchor = { edit: "split-bolt.ts", from: "emit(tuple, [word, 1])", to: "emit([word, 1])" };
+const noWordAck = { edit: "count-bolt.ts", from: "this.collector.ack(tuple);", to: "" };
+
+/** A half-right answer: the solution with these edits. */
+function mistake(name: string, fails: RegExp, ...edits: readonly Act[]) {
+  return { name: `mistake "${name}"`, acts: [kill, "solution" as const, ...edits, submit], fails };
+}
 
 export const wordCountTraps: ClusterLab = {
   id: "word-count",
@@ -70,15 +79,24 @@ export const wordCountTraps: ClusterLab = {
       id: "acked",
       kind: "do",
       check: isAcked,
-      proof: { starter: again, fails: /^0 of 8 lines acked/, solution: repaired },
+      proof: {
+        starter: again,
+        fails: /^0 of 8 lines acked/,
+        solution: repaired,
+        further: [
+          mistake("anchors no word", /^8 of 8 .* not anchored/, noAnchor),
+          mistake("acks no word", /^0 of 8 lines acked, .* 8 waiting/, noWordAck),
+          mistake("neither anchors nor acks words", /^8 of 8 .* has acked no tuple/, noAnchor, noWordAck),
+        ],
+      },
     },
   ],
 };
 
 /** Returns what the checks need of the running topology. Null: none runs. */
-async function runningOf({ cluster }: Asked): Promise<(Counted & { readonly id: string }) | null> {
+async function runningOf({ cluster }: Asked): Promise<(Counted & { readonly page: UiTopology }) | null> {
   const running = await cluster.topology(topology);
-  return running === null ? null : { id: running.id, ...(await countedBy(cluster, running)) };
+  return running === null ? null : { page: running, ...(await countedBy(cluster, running)) };
 }
 
 async function fileIsMissing({ cluster }: Asked): Promise<Evidence> {
@@ -149,7 +167,7 @@ async function readsOnce(asked: Asked): Promise<Evidence> {
   const { lines, words } = await textOf(asked);
   const expected = {
     en: `${words} words counted: each word of ${text} once`,
-    zh: `数出 ${words} 个单词：${text} 里的每个词只数一次`,
+    zh: `数出 ${words} 个单词：${text} 里的每个词恰好数一次`,
   };
   const running = await runningOf(asked);
   if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
@@ -176,7 +194,7 @@ async function countsTogether(asked: Asked): Promise<Evidence> {
   const tasks = running.counts;
   const words = new Set(tasks.flatMap((task) => Object.keys(task)));
   const torn = [...words].filter((word) => tasks.filter((task) => Object.hasOwn(task, word)).length > 1);
-  const grouping = await groupingOfCounter(asked.cluster, running.id);
+  const grouping = await groupingOfCounter(asked.cluster, running.page.id);
   const example = torn[0] === undefined ? "" : ` ("${torn[0]}")`;
   return {
     met: torn.length === 0 && words.size > 0 && grouping.startsWith("FIELDS"),
@@ -192,7 +210,10 @@ async function countsTogether(asked: Asked): Promise<Evidence> {
 
 async function isAcked(asked: Asked): Promise<Evidence> {
   const { lines } = await textOf(asked);
-  const expected = { en: `${lines} of ${lines} lines acked, none failed`, zh: `${lines} 行全部 ack，没有失败` };
+  const expected = {
+    en: `${lines} of ${lines} lines acked with their words, none failed`,
+    zh: `${lines} 行连同其中的单词全部 ack，没有失败`,
+  };
   const running = await runningOf(asked);
   if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
   const { spouts } = running;
@@ -200,14 +221,30 @@ async function isAcked(asked: Asked): Promise<Evidence> {
   const acked = sum((task) => task.acked);
   const failed = sum((task) => task.failed);
   const pending = sum((task) => task.pending);
+  const areLinesAcked = acked === lines && failed === 0 && pending === 0;
+  // Lines are acked also when no word is anchored to them.
+  const untracked = areLinesAcked
+    ? (await readBoltAcks(asked.cluster, running.page)).find(({ tracked }) => tracked === 0)
+    : undefined;
+  const gap = describeUntracked(untracked);
   return {
-    met: acked === lines && failed === 0 && pending === 0,
+    met: areLinesAcked && untracked === undefined,
     expected,
     seen: {
-      en: `${acked} of ${lines} lines acked, ${failed} failed, ${pending} waiting`,
-      zh: `${lines} 行中 ack 了 ${acked} 行，失败 ${failed} 行，等待中 ${pending} 行`,
+      en: `${acked} of ${lines} lines acked, ${failed} failed, ${pending} waiting${gap.en}`,
+      zh: `${lines} 行中 ack 了 ${acked} 行，失败 ${failed} 行，等待中 ${pending} 行${gap.zh}`,
     },
     where: "storm-lab open   storm-lab logs wordcount2",
+  };
+}
+
+function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {
+  if (bolt === undefined) return { en: "", zh: "" };
+  if (bolt.acked === 0)
+    return { en: `; but ${bolt.id} has acked no tuple`, zh: `；但 ${bolt.id} 还没有 ack 任何 tuple` };
+  return {
+    en: `; but the tuples of ${bolt.id} are not anchored, so nobody would notice a lost one`,
+    zh: `；但 ${bolt.id} 收到的 tuple 没有锚定，丢了也不会有人发现`,
   };
 }
 

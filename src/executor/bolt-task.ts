@@ -10,6 +10,8 @@ import type { TaskContext } from "./task-context.ts";
 import type { TaskTuple } from "./tuple.ts";
 
 export class BoltTask {
+  /** How many of the acked tuples belonged to a tuple tree. */
+  trackedAcks = 0;
   readonly context: TaskContext;
   readonly outputs: TaskOutputs;
   /** Counters by the number of the input stream. An entry is made when the stream's first tuple comes. */
@@ -86,7 +88,10 @@ export class BoltTask {
     tuple.settled = true;
     const stats = tuple.stream === this.stream ? this.stats : this.statsOf(tuple.stream);
     stats.acked++;
-    if (tuple.root !== null) this.environment.acks.ack(tuple, this.context.thisTaskId);
+    if (tuple.root !== null) {
+      this.trackedAcks++;
+      this.environment.acks.ack(tuple, this.context.thisTaskId);
+    }
     if (this.outputs.follower !== null) this.outputs.follower.tupleIs("acked", tuple);
     if (tuple.sampledUs !== 0) this.ackedMeasured(tuple, stats);
   }

@@ -14,6 +14,8 @@ export interface TaskMetrics extends UserMetrics {
   readonly failed: number;
   /** Only for bolts. */
   readonly executed: number;
+  /** Only for bolts that run in a worker of storm-lab: how many of the acked tuples belonged to a tuple tree. */
+  readonly trackedAcks?: number;
   /** Only for spouts: the number of tracked tuples that are neither acked nor failed. */
   readonly pending: number;
   readonly execute: LatencySnapshot;
@@ -81,7 +83,7 @@ export function boltMetrics(task: BoltTask, streamNames: readonly string[]): Tas
     execute = addLatency(execute, stats.execute.snapshot());
     process = addLatency(process, stats.process.snapshot());
   }
-  const counts = { acked, failed, executed, pending: 0 };
+  const counts = { acked, failed, executed, pending: 0, trackedAcks: task.trackedAcks };
   return { ...common(task), kind: "bolt", ...counts, execute, process, complete: noLatency, executedByStream };
 }
 

@@ -51,6 +51,6 @@ describe("a class room that writes Java", { skip: interopSkipped }, () => {
     await typed("lab reset");
     assert.doesNotMatch(await readFile(`${folders[1]}/src/main/java/org/example/ExclaimBolt.java`, "utf8"), /"!"/);
 
-    if (provesEveryStep) assert.match(await typed("lab verify --in java"), /24 stages came out as intended/);
+    if (provesEveryStep) assert.match(await typed("lab verify --in java"), /25 stages came out as intended/);
   });
 });
