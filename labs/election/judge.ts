@@ -18,7 +18,7 @@ export interface Reign {
   readonly heard: readonly Vote[];
 }
 
-type Both = readonly [en: string, zh: string];
+export type Both = readonly [en: string, zh: string];
 
 export function wrong(promise: "single" | "newest" | "elected" | "honest", at: number, en: string, zh: string): Broken {
   return { promise, at: `zk${at}`, sentence: { en, zh } };
@@ -28,8 +28,19 @@ export function bestOf(members: readonly Member[]): Member {
   return members.reduce((best, each) => (each.zxid >= best.zxid ? each : best));
 }
 
-/** Two servers lead in one epoch. */
-export function rivals(first: Reign, second: Reign, servers: number): Broken {
+/** Returns the words for a server that has changed to a worse choice within an epoch, and null for any other change. */
+export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote): Both | null {
+  const old = before.choice;
+  if (epoch !== before.epoch || choice.zxid > old.zxid || (choice.zxid === old.zxid && choice.id >= old.id))
+    return null;
+  return [
+    `zk${from} gave up zk${old.id} (zxid ${old.zxid}) for zk${choice.id} (zxid ${choice.zxid}), which is worse`,
+    `zk${from} 放弃了 zk${old.id}（zxid ${old.zxid}），改投更差的 zk${choice.id}（zxid ${choice.zxid}）`,
+  ];
+}
+
+/** Two servers lead in one epoch. `worseChoice` is the run's first one, which is an earlier mistake than any about final votes. */
+export function rivals(first: Reign, second: Reign, servers: number, worseChoice: Both | null): Broken {
   const [a, b, { epoch }] = [`zk${first.leader}`, `zk${second.leader}`, first.vote];
   const voters = (reign: Reign, isFinal: boolean) =>
     votersOf(reign, (vote) => vote.epoch === epoch && (vote.isFinal || !isFinal));
@@ -37,6 +48,7 @@ export function rivals(first: Reign, second: Reign, servers: number): Broken {
   const [en, zh] =
     unbacked(second, servers) ??
     unbacked(first, servers) ??
+    worseChoice ??
     (both(true) === undefined
       ? [
           `zk${both(false)} voted for one, then for the other, and a vote that was not final was counted`,

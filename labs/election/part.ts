@@ -28,6 +28,16 @@ export const electionPart: Part<Scenario, OnVote> = {
       "a.id > b.id",
       /without write \d, .* with a higher zxid voted for it/,
     ),
+    {
+      name: "takes a higher zxid or a higher id",
+      world: "better",
+      edits: [
+        [order, "a.zxid > b.zxid || a.id > b.id"],
+        ["  if (isMajority(same)) me.isFinal = true;\n", ""],
+        ["same.filter((each) => each.isFinal)", "same"],
+      ],
+      says: /gave up zk\d \(zxid \d\) for zk\d \(zxid \d\), which is worse/,
+    },
     mistake("breaks no tie", "better", order, "a.zxid > b.zxid", /the same zxid, and zk\d does not take the higher id/),
     mistake(
       "keeps its own zxid in the vote",

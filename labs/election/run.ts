@@ -4,7 +4,18 @@
  */
 import { inspect } from "node:util";
 import type { Broken, RunEvent, Words } from "../checker/index.ts";
-import { bestOf, leaderless, type Member, type Reign, rivals, stale, votersOf, wrong } from "./judge.ts";
+import {
+  type Both,
+  bestOf,
+  describeWorseChoice,
+  leaderless,
+  type Member,
+  type Reign,
+  rivals,
+  stale,
+  votersOf,
+  wrong,
+} from "./judge.ts";
 import type { Scenario, Step } from "./scenario.ts";
 import type { Server, Vote } from "./solution/election.ts";
 
@@ -21,6 +32,7 @@ export class ElectionRun {
   readonly #reigns = new Map<number, Reign>();
   #way: { readonly to: number; readonly vote: Vote; readonly sent: number }[] = [];
   #told = 0;
+  #worseChoice: Both | null = null;
   #broken: Broken | null = null;
 
   constructor(
@@ -126,6 +138,7 @@ export class ElectionRun {
       this.#broken = this.#misuse(member, before);
       if (this.#broken !== null) return;
       vote = voteOf(member);
+      this.#worseChoice ??= describeWorseChoice(before, vote);
       if (vote.epoch === before.epoch && vote.choice.id === before.choice.id && vote.isFinal === before.isFinal) break;
       member.changes = vote.epoch > before.epoch ? 0 : member.changes + 1;
       hasChanged = true;
@@ -149,7 +162,8 @@ export class ElectionRun {
       `成为 epoch ${vote.epoch} 的 LEADER（得票：${voters}）`,
     );
     this.#reigns.set(vote.epoch, reign);
-    this.#broken = other === undefined ? stale(reign, this.#scenario.zxids) : rivals(other, reign, me.servers);
+    this.#broken =
+      other === undefined ? stale(reign, this.#scenario.zxids) : rivals(other, reign, me.servers, this.#worseChoice);
   }
 
   #misuse({ id, me, heard, changes }: Member, before: Vote): Broken | null {
