@@ -17,7 +17,7 @@ export {
 export { freeMove, movePorts, portsMove } from "./lab-ports.ts";
 export { type LabText, setText } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
-export { type LabEvent, type LabProgress, noProgress, type Progress, progressAfter } from "./progress.ts";
+export { findLabAt, type LabEvent, type LabProgress, noProgress, type Progress, progressAfter } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { labReport, reportHtml, reportMarkdown } from "./report.ts";
 export { hintsPerStep, LabSession } from "./session.ts";

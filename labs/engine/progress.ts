@@ -136,3 +136,17 @@ function withLab(progress: Progress, id: string, lab: LabProgress): Progress {
 function withStep(lab: LabProgress, id: string, step: StepProgress): LabProgress {
   return { ...lab, steps: new Map([...lab.steps, [id, step]]) };
 }
+
+/**
+ * Returns the id of the lab that a command in `directory` means: the unfinished lab whose folder holds it, and otherwise the lab that was
+ * started last. A lab that was started from within another lab's folder counts there, too. Null: none was started.
+ */
+export function findLabAt({ current, labs }: Progress, directory: string): string | null {
+  const holds = (folder: string, path: string) => `${path}/`.startsWith(`${folder}/`);
+  if (holds(directory, labs.get(current ?? "")?.folder ?? "")) return current;
+  const around = [...labs].filter(
+    ([id, lab]) => holds(lab.folder, directory) && (id === current || lab.finishedMs === null),
+  );
+  const [innermost] = around.sort(([, a], [, b]) => b.folder.length - a.folder.length);
+  return innermost?.[0] ?? current;
+}

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import {
   type ClusterLab,
+  findLabAt,
   type Lab,
   LabCluster,
   LabSession,
@@ -56,9 +57,9 @@ export function labOf(word: string): Lab {
   });
 }
 
-/** Returns the session of the lab that was started last. Throws SL-LAB-NONE. */
+/** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE. */
 export function currentSession(desk: Desk): LabSession {
-  const { current } = desk.file.progress;
+  const current = findLabAt(desk.file.progress, process.cwd());
   const lab = labTable.find(({ id }) => id === current);
   if (lab !== undefined) return sessionOf(desk, lab);
   throw new StormLabError({

@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { findLabAt, type Progress } from "../../../labs/engine/index.ts";
+
+it("a command means the unfinished lab in whose folder it is typed, and otherwise the lab that was started last", () => {
+  const labs = new Map([
+    ["one", { folder: "/s/lab-1", finishedMs: 5 }],
+    ["two", { folder: "/s/lab-2", finishedMs: null }],
+    ["inner", { folder: "/s/lab-2/lab-3", finishedMs: null }],
+    ["sixteen", { folder: "/s/lab-16", finishedMs: null }],
+  ]);
+  const meant = (current: string, directory: string) => findLabAt({ current, labs } as unknown as Progress, directory);
+  assert.equal(meant("sixteen", "/s/lab-2/src"), "two");
+  assert.equal(meant("sixteen", "/s/lab-2/lab-3"), "inner");
+  for (const directory of ["/s", "/s/lab-1", "/s/lab-20", "/elsewhere"])
+    assert.equal(meant("sixteen", directory), "sixteen");
+  assert.equal(meant("inner", "/s/lab-2"), "inner");
+});
