@@ -98,7 +98,7 @@ export class Inbox {
     return this.#isOwn(location) && (await this.#runtime.fs.stat(location))?.kind === "file";
   }
 
-  /** Removes the archive of a refused topology. Never rejects: `clean` removes later what is left. */
+  /** Removes the archive of a topology that was too large to be read. Never rejects: `clean` removes later what is left. */
   async discard(location: string): Promise<void> {
     if (this.#isOwn(location)) await this.#runtime.fs.remove(location).catch(() => undefined);
   }

@@ -9,7 +9,6 @@ import { whyNoJava } from "../state/index.ts";
 import {
   AlreadyAliveException,
   applicationError,
-  InvalidTopologyException,
   isJavaTopology,
   type StormBase,
   type StormTopology,
@@ -55,8 +54,8 @@ const replicationPollMs = 250;
 
 export class Submissions {
   readonly #parts: SubmissionParts;
-  /** The archives of the topologies that are being submitted, by their names. */
-  readonly #names = new Map<string, string>();
+  /** The names of the topologies that are being submitted. */
+  readonly #names = new Set<string>();
   readonly #ids = new Set<string>();
   #count = 0;
 
@@ -69,20 +68,11 @@ export class Submissions {
     return this.#ids;
   }
 
-  /** Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive is then gone. */
+  /**
+   * Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive stays until the inbox expires, as in Storm 2.8.3. So
+   * a corrected submit, or another topology, can name it again.
+   */
   async submit(request: SubmitRequest): Promise<void> {
-    try {
-      await this.#submit(request);
-    } catch (error) {
-      // A client that has lost an answer asks again, perhaps while its first call still needs the archive.
-      const isRefused = AlreadyAliveException.is(error) || InvalidTopologyException.is(error);
-      if (isRefused && this.#names.get(request.name) !== request.uploadedJarLocation)
-        await this.#parts.inbox.discard(request.uploadedJarLocation);
-      throw error;
-    }
-  }
-
-  async #submit(request: SubmitRequest): Promise<void> {
     const { conf, leader } = this.#parts;
     const { name } = request;
     const term = await leader.require();
@@ -97,7 +87,7 @@ export class Submissions {
     if (noJava !== null)
       throw invalid(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);
     if (this.#names.has(name)) throw alreadyAlive(name, "it is being submitted at this moment");
-    this.#names.set(name, request.uploadedJarLocation);
+    this.#names.add(name);
     try {
       await this.#start(request, asked, term);
     } finally {

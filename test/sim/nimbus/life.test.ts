@@ -83,7 +83,7 @@ describe("a topology", () => {
     await stage.submit("wc", wordCount());
   });
 
-  it("leaves no archive in the inbox when it is refused, or too large to be read", async () => {
+  it("keeps its upload for further submits, as on Storm 2.8.3, unless it is too large to be read", async () => {
     const stage = await started(7, 1);
     const locations: string[] = [];
     const tried = (name: string, jsonConf: string) =>
@@ -100,7 +100,13 @@ describe("a topology", () => {
     await stage.world.run({ forMs: 1000 });
     const { fs } = stage.world.start({ host: "n1" }).runtime;
     const isThere = await stage.do(Promise.all(locations.map(async (path) => (await fs.stat(path)) !== null)));
-    assert.deepEqual(isThere, [true, false, false, false]);
+    assert.deepEqual(isThere, [true, true, true, false]);
+    const uploadedJarLocation = locations[1] ?? "";
+    for (const name of ["second", "third"])
+      await stage.call((calls) =>
+        calls.submitTopology({ name, uploadedJarLocation, jsonConf: "{}", topology: wordCount() }),
+      );
+    assert.equal((await stage.do(stage.state.topologies())).length, 3);
   });
 
   it("leaves nothing behind, also where another nimbus says late that it has a blob of it", async () => {
