@@ -17,7 +17,15 @@ export {
 export { type ConfSources, parseOverrides, parseStormYaml, type ReadConf, readStormConf } from "./read-conf.ts";
 export { hasSchedulerIn, schedulerFailed, schedulerFaultIn, schedulerFileOf } from "./scheduler-file.ts";
 export { confWithoutSecrets, isSecretKey, withoutSecretsInside } from "./secrets.ts";
-export { type CheckedConf, checkConf, forOwnEngine, guessedKey, type PlaceOf, StormConf } from "./storm-conf.ts";
+export {
+  type CheckedConf,
+  checkConf,
+  findIgnoredKeys,
+  forOwnEngine,
+  guessedKey,
+  type PlaceOf,
+  StormConf,
+} from "./storm-conf.ts";
 export {
   editYaml,
   parseYaml,

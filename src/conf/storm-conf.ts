@@ -96,8 +96,19 @@ const ofConnections: ReadonlySet<string> = new Set([
 /** Returns the configuration for storm-lab's own engine. Throws the first of its refusals. `isJava`: a Java topology brings it. */
 export function forOwnEngine<T extends Pick<CheckedConf, "refusals">>(checked: T, isJava = false): T {
   for (const [key, refusal] of Object.entries(checked.refusals))
-    if (!(isJava && knownKeys[key]?.isForJava)) throw refusal;
+    if (!(isJava && (knownKeys[key]?.isForJava || isOfDaemons(key)))) throw refusal;
   return checked;
+}
+
+/** Returns the keys of a Java topology's conf that storm.yaml may not have here, and that Apache Storm ignores in a topology. */
+export function findIgnoredKeys(conf: Conf): string[] {
+  const ofDaemons = Object.entries(conf).filter(([key]) => isOfDaemons(key) && !ofConnections.has(key));
+  return Object.keys(checkConf(Object.fromEntries(ofDaemons), () => "").refusals);
+}
+
+/** Only daemons read these keys, from their own storm.yaml. */
+function isOfDaemons(key: string): boolean {
+  return /^(nimbus|supervisor|ui|logviewer|drpc\.https?|multitenant|blacklist|resource\.aware)\./.test(key);
 }
 
 /**

@@ -108,7 +108,7 @@ const texts = {
     en: "You connect to {host} for the first time. The {type} key of that machine is {fingerprint}. Is it the right one?",
     zh: "首次连接 {host}。它的 {type} 密钥指纹是 {fingerprint}。确认是这台机器吗？",
   },
-  someRun: { en: "{running} of {all} run", zh: "{all} 个中有 {running} 个在运行" },
+  someRun: { en: "{running} of {all} run", zh: "{running}/{all} 在运行" },
   seconds: { en: "{seconds} s", zh: "{seconds} 秒" },
   noClusters: { en: "no clusters; storm-lab up makes one", zh: "没有集群；storm-lab up 会创建一个" },
   noBrowser: {
@@ -277,6 +277,10 @@ const texts = {
     zh: "这个程序的 LocalCluster 在端口 {port} 上开了 ZooKeeper 服务器，其他机器也能访问",
   },
   onCluster: { en: "on a cluster", zh: "在集群上运行" },
+  ignoredInTopology: {
+    en: "{key} in the conf of {name} has no effect, as on Apache Storm",
+    zh: "{name} 配置里的 {key} 不起作用，在 Apache Storm 上也一样",
+  },
   ownCluster: {
     en: "This program makes its own LocalCluster. To run it on a cluster, let it call StormSubmitter.submitTopology instead.",
     zh: "这个程序自己创建了 LocalCluster。要在集群上运行，请改为调用 StormSubmitter.submitTopology。",

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
 import { findingsOf } from "../../e2e/doctor-answers.ts";
+import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { compiled, jarOf } from "../word-count-jar.ts";
@@ -55,6 +56,13 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await lab.typed(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
       await lab.typed(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));
       await lab.until(["list"], /^(?![\s\S]*letters)/);
+    });
+
+    it("gets a warning for nimbus.host in its conf, which Apache Storm 2.8.3 ignores", async () => {
+      await using submit = lab.start(["submit", "app.jar", "Student", "old-conf", "--no-wait"]);
+      await submit.assertExit(0, timeouts.command);
+      assert.deepEqual(submit.stderr.match(/^warning \S+/gm), ["warning nimbus.host"]);
+      await lab.run(["kill", "old-conf", "-w", "0"]);
     });
 
     it("has the error of a worker that dies before its components start in get-errors, status and doctor", async () => {

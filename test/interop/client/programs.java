@@ -20,6 +20,9 @@ class Student {
     public static void main(String[] args) throws Exception {
         switch (args[0]) {
             case "submit": StormSubmitter.submitTopology("letters", new Config(), build("letters", false)); break;
+            case "old-conf":
+                StormSubmitter.submitTopology("old-conf", Map.of("nimbus.host", "localhost"), build("letters", false));
+                break;
             case "unreadable": StormSubmitter.submitTopology("unreadable", new Config(), build("letters", true)); break;
             case "own-cluster": new LocalCluster().submitTopology("letters", new Config(), build("letters", false)); break;
             case "misspelt": new LocalCluster().submitTopology("letters", new Config(), build("leters", false)); break;

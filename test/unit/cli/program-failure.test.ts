@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { requireClass } from "../../../src/cli/commands/java/jar-errors.ts";
+import { javaOptions } from "../../../src/cli/commands/java/java-program.ts";
 import { ErrorOutput, type ProgramRun, programFailed } from "../../../src/cli/commands/java/program-failure.ts";
 
 const run: ProgramRun = {
@@ -86,4 +87,8 @@ it("the corrected command for a wrong class keeps the program's arguments", () =
   assert.throws(() => requireClass("local", "app.jar", ["Main", "my words", "-n"], new Set(["a.Main"])), {
     hint: "storm-lab local app.jar a.Main -- 'my words' -n",
   });
+});
+
+it("Java's options keep the blanks within quotes, as STORM_JAR_JVM_OPTS does with Storm 2.8.3", () => {
+  assert.deepEqual(javaOptions(` -Dx="a b"  -Xmx1g '-Dy=c "d"'`), ["-Dx=a b", "-Xmx1g", '-Dy=c "d"']);
 });

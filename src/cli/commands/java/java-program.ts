@@ -2,9 +2,10 @@
 import { type JavaFacts, javaMin } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../base/index.ts";
 
-/** Splits the options in a variable or a key, as a shell would. */
+/** Splits the options in a variable or a key, as a shell would: blanks within quotes stay, and the quotes go. */
 export function javaOptions(text: unknown): string[] {
-  return typeof text === "string" ? text.split(/\s+/).filter((word) => word !== "") : [];
+  const options = typeof text === "string" ? (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []) : [];
+  return options.map((option) => option.replaceAll(/"([^"]*)"|'([^']*)'/g, "$1$2"));
 }
 
 /** Returns Java's folder. Throws SL-APACHE-JAVA if Java is missing, or too old for Storm 3. */

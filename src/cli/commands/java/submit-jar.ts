@@ -16,6 +16,8 @@ import {
 import { type Child, exitCodes, type Runtime } from "../../../base/index.ts";
 import { javaEngineOf, NimbusClient } from "../../../client/index.ts";
 import { classesInJar, type JarClasses } from "../../../code/index.ts";
+import { findIgnoredKeys } from "../../../conf/index.ts";
+import type { Conf } from "../../../topology/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { clusterHome, placeOf } from "../cluster/place.ts";
 import { tellsRetry } from "../nimbus-call.ts";
@@ -94,24 +96,31 @@ export async function submitJar(context: CommandContext, input: CommandInput, ja
     throw programFailed({ command: "submit", jar, mainClass, args: rest.slice(1), stormVersion }, code, errors);
   }
   const submitted = await submittedBy(run, before, client);
-  if (submitted.length === 0) warn(context, commandSay(context)("nothingSubmitted", { program: mainClass }));
+  if (submitted.size === 0) warn(context, commandSay(context)("nothingSubmitted", { program: mainClass }));
   const bytes = (await runtime.fs.stat(jar))?.size ?? 0;
-  for (const name of submitted) {
+  for (const [name, topologyConf] of submitted) {
+    const ignored = engine === "storm-lab" ? findIgnoredKeys(topologyConf) : [];
+    for (const key of ignored) warn(context, commandSay(context)("ignoredInTopology", { key, name }));
     const info = options.wait === false ? null : await placed(context, runtime, client, name);
     tellSubmitted(context, cluster, name, bytes, info);
   }
-  const [first] = submitted;
+  const [first] = submitted.keys();
   if (first !== undefined) tellNext(context, first, options);
   return exitCodes.done;
 }
 
-/** Returns the names of the topologies that this run has submitted. `before` holds the ids that already existed. */
-async function submittedBy(run: string, before: ReadonlySet<string>, { calls }: NimbusClient): Promise<string[]> {
-  const names: string[] = [];
+/** Returns the confs of the topologies that this run has submitted, by their names. `before` holds the ids that already existed. */
+async function submittedBy(
+  run: string,
+  before: ReadonlySet<string>,
+  { calls }: NimbusClient,
+): Promise<Map<string, Conf>> {
+  const confs = new Map<string, Conf>();
   for (const { id, name } of await calls.getTopologySummaries()) {
-    if (!before.has(id) && (await calls.getTopologyConf({ id })).includes(`"${run}"`)) names.push(name);
+    const conf = before.has(id) ? {} : (JSON.parse(await calls.getTopologyConf({ id })) as Conf);
+    if (conf[runKey] === run) confs.set(name, conf);
   }
-  return names;
+  return confs;
 }
 
 /** Returns the program's exit code, which is null after a signal, and the part of its standard error that explains a failure. */
