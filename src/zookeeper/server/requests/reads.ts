@@ -2,6 +2,7 @@
  * Answers requests from the server's own memory: reads, and everything about watches. It makes no promise, and does not copy the tree.
  * Source: FinalRequestProcessor of ZooKeeper 3.8.
  */
+import type { Runtime } from "../../../base/index.ts";
 import {
   type Acl,
   addWatchMode,
@@ -28,6 +29,7 @@ import { checkAcl, userNameOf } from "./auth.ts";
 import { writeEndOfParts, writePartHeader } from "./replies.ts";
 
 export interface ReadContext {
+  readonly runtime: Pick<Runtime, "log">;
   readonly tree: DataTree;
   readonly watches: WatchTable;
   readonly skipAcl: boolean;
@@ -84,6 +86,7 @@ const readOps = new Map<number, ReadOp>([
   [opCode.checkWatches, (context, reader, body) => checkWatches(context, reader, body)],
   [opCode.removeWatches, (context, reader, body) => removeWatches(context, reader, body)],
   [opCode.whoAmI, whoAmI],
+  [opCode.sasl, refuseSasl],
 ]);
 
 function allowed(context: ReadContext, reader: Reader, acl: readonly Acl[], perms: number): boolean {
@@ -227,5 +230,15 @@ function removeWatches(context: ReadContext, reader: Reader, body: JuteReader): 
 
 function whoAmI(_context: ReadContext, reader: Reader, _body: JuteReader, into: JuteWriter): number {
   into.vector(reader.ids, (writer, id) => writer.ustring(id.scheme).ustring(userNameOf(id)));
+  return errorCode.ok;
+}
+
+/** Answers without a token, like ZooKeeper 3.10 without SASL. Java's client then ends with AuthFailed instead of connecting again. */
+function refuseSasl({ runtime }: ReadContext, _reader: Reader, _body: JuteReader, into: JuteWriter): number {
+  runtime.log.error(
+    "A client asks for SASL, which this server does not support; " +
+      "remove the section Client from its JAAS file, or start it with -Dzookeeper.sasl.client=false",
+  );
+  into.buffer(null);
   return errorCode.ok;
 }

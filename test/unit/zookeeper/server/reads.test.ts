@@ -15,7 +15,7 @@ function multiRead(settings: string, times: number): number {
   const tree = new DataTree();
   tree.apply(proposalOf(1, createTxn("/a", { data: "0123456789" })));
   const config = parseZooConfig(`dataDir=/data\nclientPort=2181\n${settings}`, "zoo.cfg");
-  const context = { tree, watches: new WatchTable(), skipAcl: false, config };
+  const context = { runtime: undefined as never, tree, watches: new WatchTable(), skipAcl: false, config };
   const part = new JuteWriter().ustring("/a").boolean(false).flush();
   const body = multiBody(Array.from({ length: times }, () => [opCode.getData, part] as const));
   return answerRead(context, opCode.multiRead, reader, new JuteReader(body), new JuteWriter());
