@@ -9,7 +9,7 @@ import { serviceFacts } from "../storm/service-facts.ts";
 import { checkYamls } from "../storm/yaml-checks.ts";
 import { readYaml } from "../storm/yaml-facts.ts";
 import { checkPeers } from "../zookeeper/peer-checks.ts";
-import { peerFacts } from "../zookeeper/peer-facts.ts";
+import { findOwnHosts, peerFacts } from "../zookeeper/peer-facts.ts";
 import { checkServers } from "../zookeeper/server-checks.ts";
 import { serverFacts } from "../zookeeper/server-facts.ts";
 import { findFiles } from "./find-files.ts";
@@ -44,10 +44,11 @@ async function checkZooConfigs(
   );
   const servers = found.filter((server) => server !== null);
   const peers = await attempts.to("server.N", [], () => peerFacts(runtime, machine, servers));
+  const ownHosts = await attempts.to("server.N", [], () => findOwnHosts(machine, servers));
   const disks = await Promise.all(servers.map(({ config }) => diskOf(machine, config?.dataDir ?? "/")));
   // Folders on the same disk have the same free space, so each disk is reported once.
   const fullest = new Map(disks.map((disk) => [disk.freeBytes, disk]));
-  return [...checkServers(servers), ...checkPeers(peers), ...[...fullest.values()].flatMap(checkDisk)];
+  return [...checkServers(servers), ...checkPeers(peers, ownHosts), ...[...fullest.values()].flatMap(checkDisk)];
 }
 
 /** If the folder does not exist yet, the server will make it when it starts. */

@@ -129,6 +129,17 @@ export const zooKeeperTexts = {
       "启动它；只要超过半数的服务器在运行，就没有问题",
     ],
   ),
+  "SL-DOCTOR-ZK-LOOPBACK": text(
+    ["this server's own name {host} leads to {address} here", "本服务器自己的名字 {host} 在本机指向 {address}"],
+    [
+      "it listens for other servers only on that loopback address, so they cannot reach it, and no leader is elected",
+      "它只在这个回环地址上等待其他服务器，所以其他服务器连不上它，选不出 leader",
+    ],
+    [
+      "on each machine, give its own name its true address in /etc/hosts, or write quorumListenOnAllIPs=true in zoo.cfg; then restart",
+      "在每台机器的 /etc/hosts 里把它自己的名字改成真实地址，或在 zoo.cfg 里写 quorumListenOnAllIPs=true；然后重启",
+    ],
+  ),
   "SL-DOCTOR-ZK-CONNECTIONS": text(
     ["ZooKeeper server {server} ends new connections at once", "ZooKeeper 服务器 {server} 立刻断开新连接"],
     [

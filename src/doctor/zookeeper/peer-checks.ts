@@ -1,8 +1,21 @@
 /** Finds out what is wrong with the servers of a zoo.cfg that are on other machines. This code is pure. */
+import { isLoopback } from "../../base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
-import type { PeerFacts } from "./peer-facts.ts";
+import type { OwnHost, PeerFacts } from "./peer-facts.ts";
 
-export function checkPeers(peers: readonly PeerFacts[]): Finding[] {
+/** Debian and Ubuntu map a machine's own name to 127.0.1.1. Peers that refuse connections then usually have the same fault. */
+export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHost[] = []): Finding[] {
+  const hasRemotePeers = peers.some(({ address }) => address !== null && !isLoopback(address));
+  const loopback = ownHosts.flatMap(({ host, address, configFile }) =>
+    hasRemotePeers && address !== null && isLoopback(address)
+      ? [error("SL-DOCTOR-ZK-LOOPBACK", { host, address }, configFile)]
+      : [],
+  );
+  const explained = (problem: string | null) => loopback.length > 0 && problem === "ECONNREFUSED";
+  return [...loopback, ...checkEachPeer(peers.filter(({ problem }) => !explained(problem)))];
+}
+
+function checkEachPeer(peers: readonly PeerFacts[]): Finding[] {
   return peers.flatMap(({ id, host, electionPort, configFile, address, problem }) => {
     if (address === null || host === "0.0.0.0") return [error("SL-DOCTOR-ZK-HOST", { id, host }, configFile)];
     const values = { id, host, port: electionPort, problem: problem ?? "" };

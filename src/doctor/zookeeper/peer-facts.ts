@@ -14,6 +14,13 @@ export interface PeerFacts {
   readonly problem: string | null;
 }
 
+/** The name in a server's own `server.N` line, to whose address it binds the ports for other servers. */
+export interface OwnHost {
+  readonly host: string;
+  readonly address: string | null;
+  readonly configFile: string;
+}
+
 const connectMs = 2000;
 
 export async function peerFacts(
@@ -31,6 +38,16 @@ export async function peerFacts(
       return { ...peer, configFile: first?.configFile ?? "", address, problem };
     }),
   );
+}
+
+/** Leaves out servers that listen on every address. */
+export function findOwnHosts(machine: Machine, servers: readonly ServerFacts[]): Promise<OwnHost[]> {
+  const own = servers.flatMap(({ config, myid, configFile }) => {
+    const line =
+      config?.quorumListenOnAllIps === false ? config.servers.find(({ id }) => String(id) === myid) : undefined;
+    return line === undefined ? [] : [{ host: line.host, configFile }];
+  });
+  return Promise.all(own.map(async (each) => ({ ...each, address: await machine.addressOf(each.host) })));
 }
 
 async function problemAt(runtime: Runtime, host: string, port: number): Promise<string | null> {

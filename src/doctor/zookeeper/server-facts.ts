@@ -22,7 +22,7 @@ export interface ServerFacts {
   readonly start: string;
 }
 
-export interface ConfigFacts extends Pick<ZooConfig, "dataDir" | "dataLogDir" | "clientPort"> {
+export interface ConfigFacts extends Pick<ZooConfig, "dataDir" | "dataLogDir" | "clientPort" | "quorumListenOnAllIps"> {
   readonly servers: readonly { readonly id: number; readonly host: string; readonly electionPort: number }[];
   /** The sorted lines `server.N=…`. */
   readonly serverLines: readonly string[];
@@ -118,6 +118,7 @@ function configFacts(config: ZooConfig): ConfigFacts {
     servers: servers.map(({ id, host, electionPort }) => ({ id, host, electionPort })),
     serverLines: servers.map((one) => `server.${one.id}=${one.host}:${one.quorumPort}:${one.electionPort}:${one.type}`),
     purgeHours: purge.intervalHours,
+    quorumListenOnAllIps: config.quorumListenOnAllIps,
   };
 }
 

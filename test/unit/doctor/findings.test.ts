@@ -91,6 +91,11 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
   "SL-DOCTOR-ZK-APART": () => checkServers([1, 2, 3].map((id) => server(id, answering("looking")))),
   "SL-DOCTOR-ZK-LEADERS": () => onFirst(answering("leader")),
   "SL-DOCTOR-ZK-HOST": () => checkPeers([{ ...peer, address: null }]),
+  "SL-DOCTOR-ZK-LOOPBACK": () =>
+    checkPeers(
+      [{ ...peer, problem: "ECONNREFUSED" }],
+      [{ host: "node1", address: "127.0.1.1", configFile: "/zoo.cfg" }],
+    ),
   "SL-DOCTOR-ZK-PEER": () => checkPeers([{ ...peer, problem: "ECONNREFUSED" }]),
   "SL-DOCTOR-ZK-REFUSED": () => onFirst(counting({ connection_rejected: 4 })),
   "SL-DOCTOR-ZK-FSYNC": () => onFirst(counting({ avg_fsynctime: 250.5, cnt_fsynctime: 40, max_fsynctime: 900 })),

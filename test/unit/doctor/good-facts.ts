@@ -30,6 +30,7 @@ export const config: ConfigFacts = {
   servers: [1, 2, 3].map((id) => ({ id, host: "127.0.0.1", electionPort: 9000 + id })),
   serverLines: [1, 2, 3].map((id) => `server.${id}=127.0.0.1:${8000 + id}:${9000 + id}:participant`),
   purgeHours: 0,
+  quorumListenOnAllIps: false,
 };
 
 export function server(
