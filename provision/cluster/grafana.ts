@@ -36,6 +36,19 @@ function ofTopologies(title: string, storms: string, ours: string): Panel {
   return [title, "ops", "{{topology}}", ...queries.map((series) => rate("topology", series))];
 }
 
+/** A bolt counts a failed tuple, and its spout counts it again. Only spouts have a complete latency, so this keeps their counts. */
+function failedTrees(): Panel {
+  const ofSpouts = (series: string, latencies: string) =>
+    `sum by (topology) (rate(${series}[$__rate_interval]) and on (topology, component) ${latencies})`;
+  return [
+    "Failed",
+    "ops",
+    "{{topology}}",
+    ofSpouts(`storm_fail_count_total{${own}}`, "storm_complete_latency"),
+    ofSpouts("storm_topology_failed_total", "storm_topology_complete_latency_seconds"),
+  ];
+}
+
 const topologyPanels: readonly Panel[] = [
   counted("Emitted", "emit", "emitted"),
   counted("Executed", "execute", "executed"),
@@ -73,7 +86,7 @@ const clusterPanels: readonly Panel[] = [
   ],
   ["Leading nimbuses", "short", "leaders", "sum(storm_nimbus_leader)", "max(summary_cluster_num_nimbus_leaders)"],
   ofTopologies("Executed", "execute", "executed"),
-  ofTopologies("Failed", "fail", "failed"),
+  failedTrees(),
   [
     "Highest capacity",
     "percentunit",

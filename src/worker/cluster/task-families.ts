@@ -89,13 +89,17 @@ function recentMs(now: Samples, before: Samples | undefined): number {
   return now.count === 0 ? 0 : (now.totalUs - totalUs) / (now.count - count) / 1000;
 }
 
-/** A counter `pages.ok` becomes `pages_total{scope="ok"}`. Names of Storm and of the process are left to these. */
+/**
+ * A counter `pages.ok` becomes `pages_total{scope="ok"}`. A name with other characters than Prometheus allows stays in a label: `词数`
+ * becomes `custom_total{name="词数"}`. Names of Storm and of the process are left to these.
+ */
 function authorsPoints({ counters, gauges }: Measured["registered"][number]): Point[] {
   const points = (numbers: Readonly<Record<string, number>>, ending: string) =>
     Object.entries(numbers).map(([given, value]): Point => {
       const [, head = given, scope] = /^([^.]+)\.(.+)$/s.exec(given) ?? [];
-      const name = head.replace(/\W/g, "_").replace(/(_total)+$/, "");
-      return [name.replace(/^(?![a-z_])/i, "_") + ending, scope === undefined ? {} : { scope }, value];
+      const name = /[a-z\d]/i.test(head) ? head.replace(/\W/g, "_").replace(/(_total)+$/, "") : "custom";
+      const labels = { ...(scope === undefined ? {} : { scope }), ...(/\W/.test(head) ? { name: head } : {}) };
+      return [name.replace(/^(?![a-z_])/i, "_") + ending, labels, value];
     });
   return [...points(counters, "_total"), ...points(gauges, "")].filter(([name]) => !isTaken.test(name));
 }

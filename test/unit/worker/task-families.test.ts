@@ -1,0 +1,16 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { taskFamilies } from "../../../src/worker/cluster/task-families.ts";
+
+it("counters whose names Prometheus does not allow stay apart, by a label with the name", () => {
+  const counters = { 词数: 1, 行数: 2, "a-b": 3, a_b: 4 };
+  const registered = [{ taskId: 1, componentId: "count", counters, gauges: {} }];
+  const families = taskFamilies({ worker: {}, now: [], before: [], elapsedMs: 1, registered });
+  const series = families.flatMap(({ name, series }) => series.map(({ labels, value }) => [name, labels.name, value]));
+  assert.deepEqual(series, [
+    ["custom_total", "词数", 1],
+    ["custom_total", "行数", 2],
+    ["a_b_total", "a-b", 3],
+    ["a_b_total", undefined, 4],
+  ]);
+});
