@@ -129,6 +129,10 @@ export const unheededKeys: Keys = {
     "supervisor.supervisors": [],
     "supervisor.supervisors.commands": [],
   }),
+  ...unheeded("only the workers of Java topologies use it, for their metrics consumers", "metrics", {
+    "topology.enable.v2.metrics.tick": undefined,
+    "topology.v2.metrics.tick.interval.seconds": undefined,
+  }),
   ...unheeded("storm-lab sends no metrics: Prometheus reads /metrics, and the UI shows those of workers", "metrics", {
     "storm.daemon.metrics.reporter.interval.secs": 10,
     "storm.metricstore.class": "org.apache.storm.metricstore.rocksdb.RocksDbStore",
@@ -143,8 +147,6 @@ export const unheededKeys: Keys = {
     "storm.metrics.reporters": undefined,
     "storm.topology.metrics.system.reporters": undefined,
     "topology.worker.metrics": undefined,
-    "topology.enable.v2.metrics.tick": undefined,
-    "topology.v2.metrics.tick.interval.seconds": undefined,
     "topology.event.logger.register": undefined,
     "worker.metrics": {
       CGroupMemory: "org.apache.storm.metrics2.cgroup.CGroupMemoryUsage",
