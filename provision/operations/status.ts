@@ -223,7 +223,7 @@ function supervisorsPart({ spec }: ClusterLayout, summary: ClusterSummary | null
   const [there, wanted] = [supervisors.length, spec.supervisors.count];
   const text = {
     en: `supervisors: ${there} of ${wanted}, ${used} of ${slots} slots used`,
-    zh: `supervisor：${wanted} 个中有 ${there} 个，${slots} 个 slot 用了 ${used} 个`,
+    zh: `supervisor：${there}/${wanted} 在线，${slots} 个 slot 用了 ${used} 个`,
   };
   return { well: there === wanted, text };
 }
@@ -233,7 +233,7 @@ async function drpcParts({ runtime }: Place, layout: ClusterLayout): Promise<Sta
   if (count === 0) return [];
   const silent = await silentDaemons(runtime, layout, "drpc");
   const taking = count - silent.length;
-  const text = { en: `DRPC: ${taking} of ${count} take calls`, zh: `DRPC：${count} 个中有 ${taking} 个可以调用` };
+  const text = { en: `DRPC: ${taking} of ${count} take calls`, zh: `DRPC：${taking}/${count} 可以调用` };
   return [{ well: silent.length === 0, text }];
 }
 

@@ -57,7 +57,7 @@ export const chinese: Words = {
       return `! ${port === undefined ? "" : `端口 ${port} 的 `}${faultWords[fault](victim)}${by}${lasts}`;
     },
     "fault-over": ({ fault, victim }) => `  ${overWords[fault](victim)}`,
-    "faults-cease": () => "故障停止：所有机器都已开机、联网，时间准确",
+    "faults-cease": () => "故障已全部解除：所有机器都已开机、联网，时间准确",
     healed: ({ tookMs }) => `最后一个故障之后 ${seconds(tookMs)}，一切恢复正常，并保持下去`,
     swept: ({ topologies }) => `${topologies} 个已结束的 topology 在 ZooKeeper 里没有留下任何东西`,
     violation: ({ what }) => `错误：${what}`,

@@ -20,7 +20,7 @@ export const words = {
   },
   seed: { en: "Seed", zh: "种子" },
   nodes: { en: "Nodes", zh: "节点数" },
-  isRandom: { en: "The seed causes faults", zh: "由种子制造故障" },
+  isRandom: { en: "The seed causes faults", zh: "随机制造故障" },
   anew: { en: "New run", zh: "重新开始" },
   play: { en: "Play", zh: "播放" },
   stop: { en: "Stop time", zh: "暂停时间" },

@@ -40,7 +40,7 @@ export const stepWords = {
 
   "changed.epoch": {
     en: "{server} votes for {leader} now: its epoch is newer.",
-    zh: "{server} 改投 {leader}：它的 epoch 更新。",
+    zh: "{server} 改投 {leader}：它的 epoch 更大。",
   },
   "changed.zxid": {
     en: "{server} votes for {leader} now: it has a newer transaction (higher zxid).",
@@ -56,7 +56,7 @@ export const stepWords = {
   },
   "kept.epoch": {
     en: "{server} stays with {leader}: its epoch is newer.",
-    zh: "{server} 仍投 {leader}：它的 epoch 更新。",
+    zh: "{server} 仍投 {leader}：它的 epoch 更大。",
   },
   "kept.zxid": {
     en: "{server} stays with {leader}: it has a newer transaction (higher zxid).",
