@@ -63,7 +63,10 @@ export function stateAddress(conf: Conf, home: string, topologyName: string): st
 
 /** Reads the address from the JSON text that Storm's own provider uses. */
 function jedisAddress(config: string): string {
-  const { jedisPoolConfig = {} } = parsed(config) as { jedisPoolConfig?: Readonly<Record<string, unknown>> };
+  const keys = parsed(config) as Readonly<Record<string, Readonly<Record<string, unknown>> | null | undefined>>;
+  const other = ["jedisClusterConfig", "jedisSentinelConfig"].find((key) => keys[key] != null);
+  if (other !== undefined) throw oneServerOnly(other);
+  const jedisPoolConfig = keys.jedisPoolConfig ?? {};
   const { host = "127.0.0.1", port = 6379, database = 0, password } = jedisPoolConfig;
   const secret = typeof password === "string" ? `:${encodeURIComponent(password)}@` : "";
   return `redis://${secret}${String(host)}:${String(port)}/${String(database)}`;
@@ -82,6 +85,16 @@ function parsed(config: string): unknown {
       exitCode: exitCodes.usage,
     });
   }
+}
+
+function oneServerOnly(key: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-PROVIDER",
+    what: `${configKey} has ${key}, which storm-lab does not support`,
+    why: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
+    hint: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
+    exitCode: exitCodes.usage,
+  });
 }
 
 function unknownProvider(named: string): StormLabError {

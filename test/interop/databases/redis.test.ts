@@ -83,6 +83,35 @@ describe("Redis", { skip: interopSkipped }, () => {
       "secret word",
     ));
 
+  it("names the reason of a refused transaction, which ioredis 6.2.0 keeps in previousErrors", () =>
+    withRedis(async (_server, open) => {
+      const database = await open();
+      await assert.rejects(
+        database.run([
+          ["SET", "a", "1"],
+          ["RPUSH", "list"],
+        ]),
+        { message: /wrong number of arguments/ },
+      );
+      await database.close();
+    }));
+
+  it("keeps no state if it evicts keys, unless the address allows that; a sink may still write", () =>
+    realSide().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await freePort());
+      await server.start("--maxmemory", "8mb", "--maxmemory-policy", "allkeys-lru");
+      const address = `redis://127.0.0.1:${server.port}/0`;
+      const [strict, lenient] = [
+        await runtime.databases.open(address),
+        await runtime.databases.open(`${address}?eviction=allow`),
+      ];
+      await assert.rejects(strict.scan("a"), { code: "SL-DATABASE-REFUSED", message: /allkeys-lru/ });
+      await assert.rejects(strict.write(new Map([["a", "1"]])), { message: /allkeys-lru/ });
+      assert.deepEqual(await strict.run([["SET", "b", "2"]]), ["OK"]);
+      await lenient.write(new Map([["a", "1"]]));
+      await Promise.all([strict.close(), lenient.close()]);
+    }));
+
   it("gets nothing late that was given up", () =>
     withRedis(async (server, open) => {
       await using way = await DelayedWay.open(server.port);

@@ -57,3 +57,12 @@ describe("a state that an older storm-lab saved under a task's id", () => {
     }
   });
 });
+
+it("a Redis cluster in Storm's JSON is refused, instead of using 127.0.0.1", () => {
+  const config = JSON.stringify({ jedisClusterConfig: { nodes: ["node1:7000"] } });
+  const conf = { "topology.state.provider": "redis", "topology.state.provider.config": config };
+  assert.throws(() => stateAddress(conf, "/lab", "words"), {
+    code: "SL-STATEFUL-PROVIDER",
+    message: /jedisClusterConfig/,
+  });
+});

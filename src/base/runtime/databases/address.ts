@@ -19,6 +19,8 @@ export interface RedisAddress {
   readonly password: string | undefined;
   /** Which of the server's numbered databases. */
   readonly index: number;
+  /** True: the address ends in `?eviction=allow`, so states may be kept on a server that evicts keys. */
+  readonly allowsEviction: boolean;
   /** For errors and logs: without the password. */
   readonly shown: string;
 }
@@ -42,6 +44,7 @@ export function parseDatabaseAddress(address: string): DatabaseAddress {
     user: url.username === "" ? undefined : decodeURIComponent(url.username),
     password: url.password === "" ? undefined : decodeURIComponent(url.password),
     index: Number(index[1]),
+    allowsEviction: url.searchParams.get("eviction") === "allow",
     shown: `redis://${url.hostname}:${port}/${Number(index[1])}`,
   };
 }

@@ -55,6 +55,24 @@ export function databaseRefused(shown: string, cause: unknown): StormLabError {
   });
 }
 
+export function databaseEvicts(shown: string, policy: string): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-REFUSED",
+    what: {
+      en: `The database ${shown} cannot keep a state: its maxmemory-policy is ${policy}.`,
+      zh: `数据库 ${shown} 不能用来保存状态：它的 maxmemory-policy 是 ${policy}。`,
+    },
+    why: {
+      en: "When its memory is full, it removes keys without a word, although their tuples were acked.",
+      zh: "内存满了以后，它会悄悄删除 key，即使对应的 tuple 已经 ack。",
+    },
+    hint: {
+      en: "Set maxmemory-policy to noeviction. If you accept the loss, end the address with ?eviction=allow.",
+      zh: "把 maxmemory-policy 设为 noeviction。如果可以接受丢失，在地址末尾加上 ?eviction=allow。",
+    },
+  });
+}
+
 export function databaseClosed(): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-CLOSED",

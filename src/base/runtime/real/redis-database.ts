@@ -3,7 +3,7 @@
 import { Redis } from "ioredis";
 import { pause } from "../../pause.ts";
 import type { RedisAddress } from "../databases/address.ts";
-import { databaseAway, databasePatienceMs, databaseRefused } from "../databases/errors.ts";
+import { databaseAway, databaseEvicts, databasePatienceMs, databaseRefused } from "../databases/errors.ts";
 import type { Database, Statement } from "../runtime.ts";
 import { realClock, realTimers } from "./time.ts";
 
@@ -28,6 +28,8 @@ export class RedisDatabase implements Database {
   #connection: Redis | null = null;
   /** The last connection as the server names it: arguments for CLIENT KILL. */
   #lastConnection: readonly string[] = [];
+  /** The server's policy if it may evict keys that never expire. Null: it does not, or does not say. */
+  #evictionPolicy: string | null = null;
 
   private constructor(address: RedisAddress) {
     this.#address = address;
@@ -45,10 +47,12 @@ export class RedisDatabase implements Database {
   }
 
   async write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
+    this.#refuseEviction();
     await this.run([...changes].map(([key, value]) => (value === undefined ? ["DEL", key] : ["SET", key, value])));
   }
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
+    this.#refuseEviction();
     const pattern = `${prefix.replace(/[\\*?[\]]/g, "\\$&")}*`;
     const words = (await this.#ask("again", (redis) => redis.eval(scanScript, 0, pattern))) as string[];
     const found = new Map<string, string>();
@@ -72,6 +76,12 @@ export class RedisDatabase implements Database {
     this.#connection?.disconnect();
   }
 
+  /** Only states scan and write. A sink runs its own statements, and may fill a cache. */
+  #refuseEviction(): void {
+    const { allowsEviction, shown } = this.#address;
+    if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvicts(shown, this.#evictionPolicy);
+  }
+
   /** `once`: a call that was sent before the connection broke is not sent again. */
   async #ask<T>(how: "once" | "again", question: (redis: Redis) => Promise<T>): Promise<T> {
     const endMs = realClock.monotonicMs() + databasePatienceMs;
@@ -80,7 +90,7 @@ export class RedisDatabase implements Database {
       try {
         return await withinTime(redis, endMs, question(redis));
       } catch (error) {
-        if (isAnswer(error)) throw databaseRefused(this.#address.shown, error);
+        if (isAnswer(error)) throw databaseRefused(this.#address.shown, findReason(error));
         redis.disconnect();
         if (how === "once" || realClock.monotonicMs() >= endMs) throw databaseAway(this.#address.shown, error);
       }
@@ -135,7 +145,17 @@ export class RedisDatabase implements Database {
     if (this.#lastConnection.length > 0) await redis.call("CLIENT", "KILL", ...this.#lastConnection);
     const [, id = "", address = ""] = /\bid=(\d+) addr=(\S+)/.exec(String(await redis.call("CLIENT", "INFO"))) ?? [];
     this.#lastConnection = ["ID", id, "ADDR", address];
+    // A user may lack the right to ask this.
+    const memory = await redis.info("memory").catch((error: unknown) => (isAnswer(error) ? "" : Promise.reject(error)));
+    this.#evictionPolicy = /^maxmemory:[1-9]/m.test(memory)
+      ? (/^maxmemory_policy:(allkeys\S*)/m.exec(memory)?.[1] ?? null)
+      : null;
   }
+}
+
+/** A transaction with a refused command only says EXECABORT. ioredis 6.2 keeps the command's own error beside that. */
+function findReason(error: unknown): unknown {
+  return (error as { readonly previousErrors?: readonly unknown[] }).previousErrors?.[0] ?? error;
 }
 
 /** Ends the connection, and with it every open call, when the answer takes longer. */
