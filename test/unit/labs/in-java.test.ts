@@ -35,12 +35,18 @@ for (const lab of [inJava("word-count"), inJava("drpc")])
   });
 
 describe("the checks of a word count in Java", () => {
-  function check(step: string, log: string, stats: { acked?: number; tracked?: number; executors?: number } = {}) {
-    const { acked = 0, tracked = 0, executors = 1 } = stats;
+  function check(
+    step: string,
+    log: string,
+    stats: { acked?: number; tracked?: number; anchored?: number; executors?: number } = {},
+  ) {
+    const { acked = 0, tracked = 0, anchored = 59, executors = 1 } = stats;
     const outputStats = [
       { stream: "default", emitted: 8, acked },
       { stream: "__ack_init", emitted: tracked },
+      { stream: "__ack_ack", emitted: anchored },
     ];
+    const inputStats = [{ stream: "default", acked: 59 }];
     const cluster = {
       place: { runtime },
       isJava: async () => true,
@@ -48,9 +54,10 @@ describe("the checks of a word count in Java", () => {
         id: "wordcount2-1",
         workers: [{ host: "node2", port: 6700 }],
         spouts: [{ spoutId: "lines" }],
+        bolts: [{ boltId: "count" }],
       }),
       workerLog: async () => log,
-      ui: { component: async () => ({ executors, outputStats, executorStats: [{ emitted: 8 }] }) },
+      ui: { component: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
     } as unknown as LabCluster;
     const found = must(inJava("word-count").steps.find(({ id }) => id === step)?.check, "a check");
     return found({ runtime, cluster, folder: `${root}/word-count/text`, baselines: new Map() });
@@ -71,5 +78,11 @@ describe("the checks of a word count in Java", () => {
     assert.equal((await check("acked", "")).seen.en, "0 of 8 lines acked, 0 failed, 0 waiting");
     assert.equal((await check("acked", "", { tracked: 8 })).seen.en, "0 of 8 lines acked, 0 failed, 8 waiting");
     assert.equal((await check("acked", "", { tracked: 8, acked: 8 })).met, true);
+  });
+
+  it("do not pass lines that are acked without their words", async () => {
+    const { met, seen } = await check("acked", "", { tracked: 8, acked: 8, anchored: 0 });
+    assert.equal(met, false);
+    assert.match(seen.en, /the tuples of count are not anchored/);
   });
 });
