@@ -5,14 +5,14 @@ import type { OwnHost, PeerFacts } from "./peer-facts.ts";
 
 /** Debian and Ubuntu map a machine's own name to 127.0.1.1. Peers that refuse connections then usually have the same fault. */
 export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHost[] = []): Finding[] {
-  const hasRemotePeers = peers.some(({ address }) => address !== null && !isLoopback(address));
+  const remote = peers.filter(({ address }) => address !== null && address !== "0.0.0.0" && !isLoopback(address));
   const loopback = ownHosts.flatMap(({ host, address, configFile }) =>
-    hasRemotePeers && address !== null && isLoopback(address)
+    remote.length > 0 && address !== null && isLoopback(address)
       ? [error("SL-DOCTOR-ZK-LOOPBACK", { host, address }, configFile)]
       : [],
   );
-  const explained = (problem: string | null) => loopback.length > 0 && problem === "ECONNREFUSED";
-  return [...loopback, ...checkEachPeer(peers.filter(({ problem }) => !explained(problem)))];
+  const explained = loopback.length === 0 ? [] : remote.filter(({ problem }) => problem === "ECONNREFUSED");
+  return [...loopback, ...checkEachPeer(peers.filter((peer) => !explained.includes(peer)))];
 }
 
 function checkEachPeer(peers: readonly PeerFacts[]): Finding[] {
