@@ -17,12 +17,12 @@ test("a client that asks for SASL gets the same events as from Apache ZooKeeper"
   await using directory = await temporaryDirectory();
   await writeFile(directory.join("jaas.conf"), jaas);
   const ensembles = await Promise.all([startApacheZooKeeper({ tickTimeMs }), startOurs(1)]);
-  process.env.JAVA_TOOL_OPTIONS += ` -Djava.security.auth.login.config=${directory.join("jaas.conf")}`;
+  // In its FIPS mode, the client would give up before it asks the server.
+  process.env.JAVA_TOOL_OPTIONS += ` -Dzookeeper.fips-mode=false -Djava.security.auth.login.config=${directory.join("jaas.conf")}`;
   try {
     for (const { servers } of ensembles) {
-      const { stdout, stderr } = await runZooKeeperMain(`127.0.0.1:${servers[0]?.clientPort}`, ["ls /"]);
-      // The shell of ZooKeeper 3.10.0 prints the state AuthFailed as null.
-      assert.match(stdout + stderr, /AuthFailed|state:null|Not connected/);
+      const { stdout } = await runZooKeeperMain(`127.0.0.1:${servers[0]?.clientPort}`, ["ls /"]);
+      assert.match(stdout, /state:AuthFailed/);
       assert.doesNotMatch(stdout, /state:Disconnected|\[zookeeper\]/);
     }
   } finally {
