@@ -13,7 +13,7 @@ import { stormYamlPage } from "../../scripts/storm-yaml-page.ts";
 import { allErrorCodes, commandTable, errorCodesIn, globalOptionSpecs } from "../../src/cli/index.ts";
 import { features } from "../../src/code/index.ts";
 import { knownKeys } from "../../src/conf/index.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { assertEvery, repositoryRoot } from "../kit/index.ts";
 import { codeFiles, read, textFiles } from "./repository.ts";
 import { rooms } from "./rooms.ts";
 import { walk } from "./rule.ts";
@@ -172,6 +172,17 @@ describe("documents", () => {
       names.filter((name) => read(`docs/decisions/${name}`).trimEnd().split("\n").length > 40),
       [],
     );
+  });
+});
+
+describe("bench/RESULTS.md", () => {
+  it("has one command and one table for each benchmark, with date, commit and machine", () => {
+    const sections = read("bench/RESULTS.md").split(/^## /m).slice(1);
+    const form =
+      /^[^`]*(`[^`]+`[^`]*)*```\nnpm run bench -- .+\n```\n\n```\n\d{4}-\d\d-\d\d, commit [0-9a-f]{8}, Node .+ × /;
+    assertEvery(sections, (section) => form.test(section) && section.split("```").length === 5);
+    const names = sections.map((section) => /^npm run bench -- (\S+)/m.exec(section)?.[1]);
+    assert.deepEqual(names, [...new Set(names)]);
   });
 });
 
