@@ -6,7 +6,7 @@ const nodeKinds = ["tidy", "unit", "scenarios", "e2e", "contract", "sim"];
 const furtherKinds = ["binary", "interop", "hosts", "web", "tui"];
 
 /** `npm test` leaves these out, although they need only Node. The longest come first, because they would run alone at the end. */
-export const longFiles: readonly string[] = [
+const longFiles: readonly string[] = [
   ...inFolder("e2e", ["labs", "install", "cluster-commands", "quickstart", "local-processes", "cluster-kills"]),
   ...inFolder("e2e", ["class-plays", "hosts-cluster", "cluster-upgrade", "doctor", "hangs", "drpc-labs"]),
   ...inFolder("e2e", ["local-bad-input", "bundle", "ensemble-command", "trident-kills", "simulate", "hostile-ports"]),
@@ -23,7 +23,7 @@ export const longFiles: readonly string[] = [
 ];
 
 /** One short real run of each kind that needs more than Node. The longest come first. */
-export const gateFiles: Readonly<Record<string, string>> = {
+const gateFiles: Readonly<Record<string, string>> = {
   Java: "test/interop/client/java-project.test.ts",
   "Apache's programs": "test/interop/engines/apache-up.test.ts",
   containers: "test/hosts/containers-cluster.test.ts",

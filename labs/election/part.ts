@@ -8,6 +8,10 @@ const world = { seeds: 500, starter: /^Nobody leads: / };
 const hard = { ...world, seeds: 1000 };
 const order = "a.zxid > b.zxid || (a.zxid === b.zxid && a.id > b.id)";
 const half = "votes.length > me.servers / 2";
+const withoutFinalVotes = [
+  ["  if (isMajority(same)) me.isFinal = true;\n", ""],
+  ["same.filter((each) => each.isFinal)", "same"],
+] as const;
 
 export const electionPart: Part<Scenario, OnVote> = {
   lab: "election",
@@ -31,11 +35,7 @@ export const electionPart: Part<Scenario, OnVote> = {
     {
       name: "takes a higher zxid or a higher id",
       world: "better",
-      edits: [
-        [order, "a.zxid > b.zxid || a.id > b.id"],
-        ["  if (isMajority(same)) me.isFinal = true;\n", ""],
-        ["same.filter((each) => each.isFinal)", "same"],
-      ],
+      edits: [[order, "a.zxid > b.zxid || a.id > b.id"], ...withoutFinalVotes],
       says: /gave up zk\d \(zxid \d\) for zk\d \(zxid \d\), which is worse/,
     },
     mistake("breaks no tie", "better", order, "a.zxid > b.zxid", /the same zxid, and zk\d does not take the higher id/),
@@ -59,10 +59,7 @@ export const electionPart: Part<Scenario, OnVote> = {
     {
       name: "gives no final vote",
       world: "late",
-      edits: [
-        ["  if (isMajority(same)) me.isFinal = true;\n", ""],
-        ["same.filter((each) => each.isFinal)", "same"],
-      ],
+      edits: withoutFinalVotes,
       says: /a vote that was not final was counted/,
     },
     mistake("changes a final vote", "late", "!me.isFinal && ", "", /changed a vote that was final/),

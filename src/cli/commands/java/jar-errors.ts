@@ -45,7 +45,7 @@ export function notForJars(option: string): StormLabError {
   });
 }
 
-type JarCommand = "submit" | "local";
+export type JarCommand = "submit" | "local";
 
 /**
  * Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none, and

@@ -43,7 +43,7 @@ const idleMs = 5000;
 const pendingIdleMs = 40_000;
 /** Longer than anybody waits. This process ends the program before. */
 const ttlSecs = 10 ** 7;
-/** The time for `close` and `cleanup` of all components. Storm itself takes about a second for each worker. */
+/** The time for `close` and `cleanup` of all components. */
 const closeMs = 15_000;
 const empty = new Uint8Array();
 const mark = "storm-lab: ";

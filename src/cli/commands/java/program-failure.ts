@@ -9,10 +9,10 @@ import {
   shellWord,
 } from "../../../base/index.ts";
 import type { Text } from "../../../language/index.ts";
-import { formatCommand } from "./jar-errors.ts";
+import { formatCommand, type JarCommand } from "./jar-errors.ts";
 
 export interface ProgramRun {
-  readonly command: "submit" | "local";
+  readonly command: JarCommand;
   readonly jar: string;
   readonly mainClass: string;
   readonly args: readonly string[];
@@ -170,7 +170,7 @@ const invalidTopology: Advice = {
 };
 
 const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
-const missingClass: Readonly<Record<ProgramRun["command"], Advice>> = {
+const missingClass: Readonly<Record<JarCommand, Advice>> = {
   submit: {
     why: notInJar,
     hint: {

@@ -9,6 +9,7 @@ import {
   packSoftware,
   softwareIn,
   stormBlobKey,
+  stormMajorIn,
 } from "../../../../provision/index.ts";
 import { namesIn, type Runtime } from "../../../base/index.ts";
 import { keepBlob, type NimbusClient } from "../../../client/index.ts";
@@ -40,7 +41,7 @@ export async function stormHome(
   software: ApacheSoftware,
 ): Promise<string> {
   const version = await readStormVersion(runtime, software.home);
-  if (version !== null && /^[01]\./.test(version)) throw stormTooOld(software.home, version);
+  if (version !== null && (stormMajorIn(version) ?? 2) < 2) throw stormTooOld(software.home, version);
   if (await isThere(runtime, software)) return software.home;
   const say = commandSay({ globals });
   const size = kindOf(software.source) === "version" ? ` ${say("stormSize")}` : "";
