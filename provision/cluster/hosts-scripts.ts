@@ -5,26 +5,33 @@
 import { must, shellWord } from "../../src/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
+import { hasNimbus } from "./storm-yaml.ts";
 
 export function startHostsScript(layout: ClusterLayout): string {
-  return hostsScript(layout, "start-all.sh", "Starts", layout.nodes);
+  return hostsScript(layout, "start-all.sh", "Starts", [listLogins(layout, layout.nodes)]);
 }
 
-/** Supervisors end before the nimbus and the ZooKeeper that they talk to. */
+/** Nimbus ends first on all hosts, or it would move all work to the last one. */
 export function stopHostsScript(layout: ClusterLayout): string {
-  return hostsScript(layout, "stop-all.sh", "Stops", layout.nodes.toReversed());
+  const nimbusNodes = layout.nodes.filter((node) => hasNimbus(layout, node));
+  return hostsScript(layout, "stop-all.sh", "Stops", [
+    "# Nimbus ends first, so that every worker keeps its slot.",
+    "only=nimbus",
+    listLogins(layout, nimbusNodes),
+    "only=",
+    listLogins(layout, layout.nodes.toReversed()),
+  ]);
 }
 
-function hostsScript(
-  { spec, folder, nodes }: ClusterLayout,
-  name: string,
-  does: string,
-  order: readonly Node[],
-): string {
+function listLogins({ spec, nodes }: ClusterLayout, order: readonly Node[]): string {
   const lines = order.map((node) => {
     const host = must(spec.hosts[nodes.indexOf(node)], `the host of ${node.name}`);
     return `on ${node.name} ${loginWords(host).map(shellWord).join(" ")}`;
   });
+  return lines.join("\n");
+}
+
+function hostsScript({ spec, folder }: ClusterLayout, name: string, does: string, lines: readonly string[]): string {
   return `#!/usr/bin/env bash
 # ${does} the cluster ${spec.name}: it runs ${name} on each host. storm-lab wrote this file. You can read and run it.
 script=${shellWord(`${folder}/${name}`)}
@@ -34,7 +41,7 @@ on() {
   local node=$1
   shift
   echo "$node:"
-  ssh -o ConnectTimeout=10 -o ServerAliveInterval=5 "$@" "$script" </dev/null
+  ssh -o ConnectTimeout=10 -o ServerAliveInterval=5 "$@" "$script" $only </dev/null
   case $? in
     0) return ;;
     127) echo "$node has no $script: storm-lab up puts it there" >&2 ;;
@@ -44,7 +51,7 @@ on() {
   failed=1
 }
 
-failed=0
+failed=0 only=
 ${lines.join("\n")}
 exit $failed
 `;

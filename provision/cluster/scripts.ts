@@ -48,9 +48,22 @@ exit $failed
 `;
 }
 
-/** A supervisor would restart its workers, so it ends before them. */
+/**
+ * Nimbus would move the work of stopped supervisors, so it ends first; with the argument `nimbus`, nothing else does. A supervisor would
+ * restart its workers, so it ends before them.
+ */
 export function stopAllScript(layout: ClusterLayout, program: readonly string[]): string {
-  const lines = [...layout.daemons].reverse().flatMap((daemon) => stopLines(layout, daemon));
+  const listLines = (isNimbus: boolean) =>
+    layout.daemons
+      .filter(({ role }) => (role === "nimbus") === isNimbus)
+      .toReversed()
+      .flatMap((daemon) => stopLines(layout, daemon));
+  const lines = [
+    "# Nimbus ends first, so that every worker keeps its slot.",
+    ...listLines(true),
+    'if [ "$1" = nimbus ]; then exit; fi',
+    ...listLines(false),
+  ];
   return `#!/usr/bin/env bash
 # Stops the daemons and workers of the cluster ${layout.spec.name}, and keeps the data. storm-lab wrote this file. You can read and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1

@@ -81,6 +81,7 @@ export async function clusterStatus(place: Place, layout: ClusterLayout): Promis
     zookeeper,
     nimbusPart(summary),
     supervisorsPart(layout, summary),
+    ...listSupervisorProblems(summary),
     ...drpc,
     ...ui,
     processesPart(rows),
@@ -225,7 +226,20 @@ function supervisorsPart({ spec }: ClusterLayout, summary: ClusterSummary | null
     en: `supervisors: ${there} of ${wanted}, ${used} of ${slots} slots used`,
     zh: `supervisor：${there}/${wanted} 在线，${slots} 个 slot 用了 ${used} 个`,
   };
-  return { well: there === wanted, text };
+  return { well: there === wanted && supervisors.every(({ problem }) => problem === undefined), text };
+}
+
+function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {
+  return (summary?.supervisors ?? []).flatMap(({ host, problem }) => {
+    if (problem === undefined) return [];
+    const why = visibleText(problem);
+    const zh = why.replace("the disk is full: ", "磁盘已满：");
+    const text = {
+      en: `the supervisor on ${host} offers no slots: ${why}`,
+      zh: `${host} 上的 supervisor 不提供 slot：${zh}`,
+    };
+    return [{ well: false, text }];
+  });
 }
 
 async function drpcParts({ runtime }: Place, layout: ClusterLayout): Promise<StatusPart[]> {

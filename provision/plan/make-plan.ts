@@ -144,7 +144,8 @@ export function planDown(
   keepData: boolean,
   isIdle = true,
 ): Plan {
-  const order = ["prometheus", "ui", "drpc", "supervisor", "nimbus", "zookeeper"];
+  // A running nimbus would give the work of each stopped supervisor to the remaining ones.
+  const order = ["nimbus", "prometheus", "ui", "drpc", "supervisor", "zookeeper"];
   const rank = (id: string) => order.findIndex((role) => id.startsWith(role));
   const stops = [...observed.running.values()]
     .sort((a, b) => rank(a.id) - rank(b.id))

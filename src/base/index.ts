@@ -30,6 +30,7 @@ export { type Property, parseProperties } from "./properties.ts";
 export { BoundedQueue } from "./queue.ts";
 export { SeededRandom } from "./random.ts";
 export { RotatingMap } from "./rotating-map.ts";
+export { RunningClock } from "./running-clock.ts";
 export {
   formatAddress,
   isLoopback,

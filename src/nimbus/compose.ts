@@ -1,5 +1,5 @@
 /** Builds a nimbus from its parts. */
-import type { MaybeAsync } from "../base/index.ts";
+import { type MaybeAsync, RunningClock } from "../base/index.ts";
 import { schedulerFileOf } from "../conf/index.ts";
 import { BlacklistScheduler, blacklistRules, type Schedule, schedulerOf } from "../schedule/index.ts";
 import { type ClusterState, type NimbusInfo, nimbusInfoText, stormVersion } from "../state/index.ts";
@@ -34,7 +34,7 @@ export function composeParts({ options, settings, info, state, leader, push }: C
   const { localDirectory } = settings;
   const blobs = new BlobStore(runtime, state, new BlobFiles(runtime, `${localDirectory}/blobs`), nimbusInfoText(info));
   const store = new TopologyStore(blobs);
-  const heartbeats = new HeartbeatCache(runtime.clock);
+  const heartbeats = new HeartbeatCache(new RunningClock(runtime.clock, settings.monitorMs));
   const inbox = new Inbox(runtime, localDirectory, settings.fileExpiryMs);
   const warn = (message: string) => runtime.log.warn(message);
   const file = schedulerFileOf(conf.values);

@@ -31,8 +31,19 @@ export class HeartbeatCache {
   /** A new leader has no heartbeats yet. Every executor counts as heard at this moment. */
   #sinceMs = Number.NEGATIVE_INFINITY;
 
+  /** When this nimbus has joined the cluster, on both clocks. */
+  #start = { monotonicMs: Number.NEGATIVE_INFINITY, secs: Number.NEGATIVE_INFINITY };
+
   constructor(clock: Clock) {
     this.#clock = clock;
+  }
+
+  /**
+   * Call it when nimbus has started and reached ZooKeeper. The whole cluster may be starting, one host after the other. So executors that
+   * were assigned earlier get the time of a launch for their first heartbeat, and stay where they were.
+   */
+  noteStart(): void {
+    this.#start = { monotonicMs: this.#clock.monotonicMs(), secs: Math.floor(this.#clock.nowMs() / 1000) };
   }
 
   begin(): void {
@@ -55,7 +66,7 @@ export class HeartbeatCache {
 
   /**
    * Returns the executors that are alive. An executor without a start time in the assignment is not placed, and so not alive. `present`:
-   * the running supervisors. Nobody waits for an absent supervisor to launch a worker.
+   * the supervisors that can launch workers. Nobody waits for another one to launch a worker.
    */
   alive(
     id: string,
@@ -72,10 +83,12 @@ export class HeartbeatCache {
     const nodes = new Map(
       assignment.executor_node_port.map(([[first = 0, last = 0], { node }]) => [executorName([first, last]), node]),
     );
+    const isStarting = this.#clock.monotonicMs() - this.#start.monotonicMs < rules.launchSecs * 1000;
     return executors.filter((executor) => {
       const name = executorName(executor);
       const startSecs = starts.get(name);
       if (startSecs === undefined) return false;
+      if (isStarting && startSecs < this.#start.secs && heard?.has(name) !== true) return true;
       const node = nodes.get(name);
       if (nowSecs - startSecs < rules.launchSecs && node !== undefined && present.has(node)) return true;
       return this.#clock.monotonicMs() - this.#lastMs(heard?.get(name), node) < rules.timeoutSecs * 1000;

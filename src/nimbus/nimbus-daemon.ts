@@ -99,6 +99,7 @@ export class NimbusDaemon {
   async #start(readiness: Readiness): Promise<void> {
     await this.#reachZooKeeper();
     if (this.#stopped) return;
+    this.#parts.heartbeats.noteStart();
     await this.#parts.blobs.load();
     const { host, port, tlsPort } = this.#parts.info;
     const uptime_secs = nowSecs(this.#parts);

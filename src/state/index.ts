@@ -11,6 +11,7 @@ export type { AssignmentChange, LeaderWrites } from "./leader-writes.ts";
 export { LocalState } from "./local-state.ts";
 export { type NimbusInfo, nimbusInfoText, parseNimbusInfo } from "./nimbus-info.ts";
 export { type HangReport, hangFile, localStateKeys, NodePlaces, stormDistFiles } from "./node-places.ts";
+export { problemKey, readProblem } from "./node-problem.ts";
 export { stormVersion } from "./storm-version.ts";
 export { topologyLogin } from "./topology-login.ts";
 export { TransactionalZnodes } from "./transactional-znodes.ts";

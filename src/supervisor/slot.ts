@@ -1,5 +1,5 @@
 /** One slot of a supervisor: it compares what should run with what runs, and takes the steps in between. */
-import { assertNever, messageOf, type Runtime, shortageOf } from "../base/index.ts";
+import { assertNever, type Clock, messageOf, type Runtime, shortageOf } from "../base/index.ts";
 import type { HangReport } from "../state/index.ts";
 import type { LocalAssignment } from "../wire/thrift/index.ts";
 import { type CodeStore, downloadFailure } from "./code-store.ts";
@@ -18,6 +18,8 @@ import type { WorkerLauncher } from "./worker-launcher.ts";
 
 export interface SlotParts {
   readonly runtime: Runtime;
+  /** Skips pauses of the supervisor: its workers may have been paused with it. */
+  readonly clock: Clock;
   readonly code: CodeStore;
   readonly launcher: WorkerLauncher;
   readonly files: WorkerFiles;
@@ -26,6 +28,8 @@ export interface SlotParts {
   readonly counts: SlotCounts;
   /** A worker that is silent this long is hung, unless its topology allows more. */
   readonly workerTimeoutMs: number;
+  /** Gets the errors of downloads and launches. A full disk shows in them. */
+  readonly onError: (error: unknown) => void;
   /** Is told when a worker of this slot has ended. */
   readonly ended: (topologyId: string, port: number) => void;
   /** Gets the errors that a worker cannot report itself: a call that does not return, and a start that has failed. */
@@ -100,16 +104,14 @@ export class Slot {
    * so the supervisor sends them.
    */
   get isRestarting(): boolean {
-    const { runtime, times } = this.#parts;
+    const { clock, times } = this.#parts;
     const lastSeenMs = this.#seen?.atMs ?? Number.NEGATIVE_INFINITY;
-    return (
-      this.#state.name === "WAITING_FOR_WORKER_START" && runtime.clock.monotonicMs() - lastSeenMs < times.startTimeoutMs
-    );
+    return this.#state.name === "WAITING_FOR_WORKER_START" && clock.monotonicMs() - lastSeenMs < times.startTimeoutMs;
   }
 
   /** Takes over a worker of the supervisor's previous process, with the assignment that it was launched with. */
   adopt(workerId: string, assignment: LocalAssignment): void {
-    const sinceMs = this.#parts.runtime.clock.monotonicMs();
+    const sinceMs = this.#parts.clock.monotonicMs();
     this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     this.#launched = null;
     this.#generation = this.#parts.code.generation(assignment.topology_id);
@@ -136,6 +138,7 @@ export class Slot {
       try {
         await this.#stepOnce();
       } catch (error) {
+        this.#parts.onError(error);
         // The Runtime has logged the shortage once for all slots.
         if (shortageOf(error) !== null) return;
         this.#parts.runtime.log.error(`Error when processing the slot ${this.port}: ${messageOf(error)}`, { error });
@@ -178,8 +181,8 @@ export class Slot {
   }
 
   async #facts(): Promise<SlotFacts> {
-    const { runtime, code, files } = this.#parts;
-    const nowMs = runtime.clock.monotonicMs();
+    const { clock, code, files } = this.#parts;
+    const nowMs = clock.monotonicMs();
     const { worker, wanted } = this;
     const beat = worker === null ? null : await files.heartbeat(worker.workerId);
     const beatAgeMs =
@@ -262,7 +265,7 @@ export class Slot {
   }
 
   async #launch(assignment: LocalAssignment): Promise<void> {
-    const { runtime, code, launcher } = this.#parts;
+    const { runtime, clock, code, launcher } = this.#parts;
     this.#generation = code.generation(assignment.topology_id);
     this.#timeout = null;
     try {
@@ -282,9 +285,10 @@ export class Slot {
           return this.step();
         })
         .catch(() => {});
-      const sinceMs = runtime.clock.monotonicMs();
+      const sinceMs = clock.monotonicMs();
       this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     } catch (error) {
+      this.#parts.onError(error);
       this.#failed(assignment.topology_id);
       runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${messageOf(error)}`, { error });
     }
@@ -296,6 +300,7 @@ export class Slot {
     code
       .fetch(topologyId)
       .catch((error: unknown) => {
+        this.#parts.onError(error);
         this.#failed(topologyId);
         runtime.log.warn(downloadFailure(topologyId, error));
       })
@@ -308,6 +313,6 @@ export class Slot {
     this.#failedTopology = topologyId;
     const delayMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] as number;
     this.#failures++;
-    this.#notBeforeMs = this.#parts.runtime.clock.monotonicMs() + delayMs;
+    this.#notBeforeMs = this.#parts.clock.monotonicMs() + delayMs;
   }
 }

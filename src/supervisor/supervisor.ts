@@ -1,6 +1,14 @@
 /** The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for itself and its workers. */
 
-import { exitCodes, listenHost, messageOf, type Runtime, StormLabError, type Timer } from "../base/index.ts";
+import {
+  exitCodes,
+  listenHost,
+  messageOf,
+  RunningClock,
+  type Runtime,
+  StormLabError,
+  type Timer,
+} from "../base/index.ts";
 import { NimbusClient } from "../client/index.ts";
 import { memoryPlace, type StormConf } from "../conf/index.ts";
 import { servePages } from "../http/index.ts";
@@ -11,9 +19,11 @@ import {
   type Following,
   follow,
   javaVersionKey,
+  type KeptNode,
   LocalState,
   newUuid,
   openClusterState,
+  problemKey,
   stormVersion,
 } from "../state/index.ts";
 import {
@@ -26,8 +36,8 @@ import {
 } from "../wire/thrift/index.ts";
 import { assignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
-import { checkHealth } from "./health-check.ts";
 import type { JavaOfNode } from "./java-worker.ts";
+import { NodeHealth } from "./node-health.ts";
 import { type SupervisorSettings, supervisorSettings } from "./settings.ts";
 import { Slot, type SlotParts } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
@@ -58,6 +68,7 @@ export interface RunningDaemon {
 const idKey = "supervisor-id";
 const assignmentsKey = "local-assignments";
 const healthCheckMs = 30_000;
+const diskProbeMs = 5000;
 const retryMs = 1000;
 
 /** Resolves when the slots of its previous process are taken over. ZooKeeper and nimbus may still be absent. */
@@ -83,6 +94,7 @@ class SupervisorDaemon implements RunningDaemon {
   readonly #beats: WorkerBeats;
   readonly #code: CodeStore;
   readonly #files: WorkerFiles;
+  readonly #health: NodeHealth;
   readonly #slots = new Map<number, Slot>();
   readonly #counts = new SlotCounts();
   readonly #timers: Timer[] = [];
@@ -94,7 +106,7 @@ class SupervisorDaemon implements RunningDaemon {
   #following: Following | null = null;
   #assignments: ReadonlyMap<string, Assignment> = new Map();
   #refreshing = false;
-  #well = true;
+  #registration: KeptNode | null = null;
   /** What nimbus is told about Java here. */
   #java: readonly (readonly [string, string])[] = [];
   #stopped = false;
@@ -116,6 +128,7 @@ class SupervisorDaemon implements RunningDaemon {
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
     this.#beats = new WorkerBeats(runtime, conf, this.#files);
+    this.#health = new NodeHealth(runtime, this.#settings, () => this.#healthChanged());
     this.#state = openClusterState(runtime, memoryPlace(conf));
   }
 
@@ -131,7 +144,8 @@ class SupervisorDaemon implements RunningDaemon {
     this.#timers.push(
       runtime.timers.every(monitorMs, () => this.#monitor()),
       runtime.timers.every(workerHeartbeatMs, () => void this.#beats.send(this.#id, this.#slots.values())),
-      runtime.timers.every(healthCheckMs, () => void this.#checkHealth()),
+      runtime.timers.every(healthCheckMs, () => void this.#health.runScripts()),
+      runtime.timers.every(diskProbeMs, () => void this.#health.probeDisk()),
       runtime.timers.every(healthCheckMs, () => void this.#findJava()),
       runtime.timers.every(updateBlobMs, () => void this.#refreshCode()),
     );
@@ -172,12 +186,14 @@ class SupervisorDaemon implements RunningDaemon {
     });
     const parts: SlotParts = {
       runtime: this.#runtime,
+      clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
       code: this.#code,
       launcher,
       files: this.#files,
       times: { startTimeoutMs, shutdownMs },
       counts: this.#counts,
       workerTimeoutMs,
+      onError: (error) => this.#health.noteError(error),
       // A worker that was killed has left its last heartbeat: to whoever reads it, it would live on.
       ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),
       reportError: (topologyId, port, { componentId, error }) => {
@@ -269,7 +285,7 @@ class SupervisorDaemon implements RunningDaemon {
     }
     await this.#requireOwnId();
     if (this.#stopped) return;
-    this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#info());
+    this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#info());
     this.#following = follow(this.#runtime, {
       name: "assignments",
       pollMs: this.#settings.monitorMs,
@@ -304,7 +320,8 @@ class SupervisorDaemon implements RunningDaemon {
 
   async #assigned(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
     this.#assignments = assignments;
-    const wanted = this.#settings.enabled && this.#well ? assignedSlots(this.#id, assignments) : new Map();
+    const wanted =
+      this.#settings.enabled && this.#health.passesScripts ? assignedSlots(this.#id, assignments) : new Map();
     let changed = false;
     for (const [port, slot] of this.#slots) {
       const next = wanted.get(port) ?? null;
@@ -346,19 +363,9 @@ class SupervisorDaemon implements RunningDaemon {
     this.#refreshing = false;
   }
 
-  async #checkHealth(): Promise<void> {
-    const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = this.#settings;
-    const faults = await checkHealth(this.#runtime, { directory, timeoutMs }).catch((error: unknown) => {
-      this.#runtime.log.warn(`The supervisor healthchecks could not run: ${messageOf(error)}`);
-      return null;
-    });
-    if (faults === null) return;
-    for (const { script, why } of faults)
-      this.#runtime.log.error(`The supervisor healthchecks failed: ${script}: ${why}; ending all workers`);
-    const well = faults.length === 0;
-    if (well === this.#well) return;
-    this.#well = well;
-    await this.#assigned(this.#assignments);
+  #healthChanged(): void {
+    const changed = Promise.all([this.#registration?.refresh(), this.#following && this.#assigned(this.#assignments)]);
+    changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${messageOf(error)}`));
   }
 
   /** Java may be installed while the supervisor runs. */
@@ -371,13 +378,18 @@ class SupervisorDaemon implements RunningDaemon {
   #info(): SupervisorInfo {
     const { host, slotPorts, thriftPort, resources, schedulerMeta } = this.#settings;
     const used = [...this.#slots.values()].filter(({ worker }) => worker !== null).map(({ port }) => port);
+    const { problem } = this.#health;
     return {
       time_secs: Math.floor(this.#runtime.clock.nowMs() / 1000),
       hostname: host,
       assignment_id: this.#id,
       used_ports: used,
-      meta: [...slotPorts],
-      scheduler_meta: new Map([...schedulerMeta, ...this.#java]),
+      meta: problem === null ? [...slotPorts] : [],
+      scheduler_meta: new Map([
+        ...schedulerMeta,
+        ...this.#java,
+        ...(problem === null ? [] : [[problemKey, problem] as const]),
+      ]),
       uptime_secs: Math.floor((this.#runtime.clock.monotonicMs() - this.#startedMs) / 1000),
       version: stormVersion,
       resources_map: resources,

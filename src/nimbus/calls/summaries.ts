@@ -1,4 +1,5 @@
 /** Short descriptions of topologies, supervisors, nimbuses and owners, for lists and the UI's first page. */
+import { readProblem } from "../../state/index.ts";
 import type {
   ClusterSummary,
   NimbusSummary,
@@ -63,6 +64,7 @@ export function supervisorSummary({ scheduler }: NimbusParts, id: string, info: 
     supervisor_id: id,
     version: info.version ?? "VERSION_NOT_PROVIDED",
     blacklisted: scheduler.avoids(id),
+    ...given("problem", readProblem(info)),
     ...given("total_resources", info.resources_map),
   };
 }

@@ -4,7 +4,7 @@
 import { messageOf, type Runtime } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { ClusterSnapshot, ExistingWorker, SupervisorDetails, TopologyDetails } from "../../schedule/index.ts";
-import { type ClusterState, runsJava } from "../../state/index.ts";
+import { type ClusterState, readProblem, runsJava } from "../../state/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../wire/thrift/index.ts";
 import { numberOf } from "../conf-values.ts";
 import type { HeartbeatCache, LifeRules } from "../heartbeats.ts";
@@ -94,11 +94,12 @@ export function snapshotOf(
 ): ClusterSnapshot {
   const assignments = new Map<string, readonly ExistingWorker[]>();
   const deadExecutors = new Map<string, readonly Executor[]>();
+  const launching = new Map([...view.supervisors].filter(([, info]) => readProblem(info) === undefined));
   for (const topology of view.topologies) {
     const { id, assignment, executors } = topology;
     if (assignment === null || id === scratch) continue;
     assignments.set(id, workersOf(assignment));
-    const alive = new Set(heartbeats.alive(id, executors, assignment, rules(topology), view.supervisors).map(String));
+    const alive = new Set(heartbeats.alive(id, executors, assignment, rules(topology), launching).map(String));
     const dead = executors.filter((executor) => !alive.has(String(executor)));
     if (dead.length > 0) deadExecutors.set(id, dead);
   }

@@ -35,6 +35,8 @@ export const SupervisorSummary = struct("SupervisorSummary", {
   fragmented_cpu: optional(11, double),
   blacklisted: optional(12, bool),
   used_generic_resources: optional(13, map(string, double)),
+  /** Why the supervisor offers no slots. Storm has no such field, and skips it. */
+  problem: optional(1000, string),
 });
 export type SupervisorSummary = TypeOf<typeof SupervisorSummary>;
 
