@@ -129,7 +129,7 @@ clientPort=${seat.clientPort}
 ${addressLines(seat)}# Every server: its number, its address, the port for followers, the port for electing a leader.
 ${servers.join("\n")}
 
-# Allow all four-letter words: tools use srvr, mntr, cons and others. The default is only srvr.
+${sessionText(layout)}# Allow all four-letter words: tools use srvr, mntr, cons and others. The default is only srvr.
 4lw.commands.whitelist=*
 # Allow TTL nodes. The default is to refuse them.
 extendedTypesEnabled=true
@@ -158,4 +158,12 @@ metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetr
 metricsProvider.httpHost=${host}
 metricsProvider.httpPort=${port}
 `;
+}
+
+/** The longest session with ZooKeeper's usual tick of 2 s. */
+const usualSessionMsMax = 40_000;
+
+function sessionText({ tickTimeMs }: EnsembleLayout): string {
+  if (20 * tickTimeMs >= usualSessionMsMax) return "";
+  return `# Allow sessions of 40 s, as with the usual tick. The default is 20 ticks.\nmaxSessionTimeout=${usualSessionMsMax}\n`;
 }

@@ -25,6 +25,10 @@ import { chooseSync, chooseSyncFromLog, type SyncChoice } from "./sync-choice.ts
 import { counterOf, epochOf, firstOf, printZxid } from "./zxid.ts";
 
 const snapshotSignature = Buffer.from("\0\0\0\nBenWasHere", "latin1");
+/** So many bytes take about a millisecond to encode. */
+const bytesInTurnMax = 64 * 1024;
+/** ZooKeeper's default for commitLogCount: a longer DIFF comes from the log files. */
+const diffInOneTurnMax = 500;
 
 export class LearnerHandler {
   sid = -1;
@@ -38,7 +42,7 @@ export class LearnerHandler {
   readonly connection: QuorumConnection;
   readonly #master: Leader;
   readonly #database: Database;
-  /** Packets that wait until the image is sent. Null: packets leave at once. */
+  /** Packets that wait until the image or a long DIFF is sent. Null: packets leave at once. */
   #backlog: Uint8Array[] | null = null;
 
   constructor(connection: QuorumConnection, master: Leader) {
@@ -147,7 +151,7 @@ export class LearnerHandler {
       if (choice.kind === "log") choice = chooseSyncFromLog(learnerZxid, fromLog, this.#database);
     }
     // There is no await between the choice and `forwarding`, so no proposal or commit can be missed.
-    const image = this.#queueHistory(choice, learnerZxid);
+    const pieces = this.#queueHistory(choice, learnerZxid);
     if (!this.observer) {
       for (const proposal of this.#master.broadcast.uncommitted) {
         this.send(packetType.proposal, proposal.header.zxid, proposal.bytes);
@@ -155,38 +159,48 @@ export class LearnerHandler {
     }
     this.forwarding = true;
     this.send(packetType.newLeader, firstOf(epoch), Buffer.from(this.#master.ensemble.configText));
-    if (image !== null) await this.#sendImage(image);
+    if (pieces !== null) await this.#sendPieces(pieces);
   }
 
   #choose(learnerZxid: Zxid): SyncChoice {
     return this.#master.ensemble.forceSnapshotSync ? { kind: "snap" } : chooseSync(learnerZxid, this.#database);
   }
 
-  /** Adds the answer to the stream. For SNAP, returns the image that must leave first. */
-  #queueHistory(choice: SyncChoice, learnerZxid: Zxid): Buffer[] | null {
+  /** Adds the answer to the stream. For SNAP and a long DIFF, returns the pieces that must leave before all else. */
+  #queueHistory(choice: SyncChoice, learnerZxid: Zxid): Iterable<Uint8Array> | null {
     const { log } = this.#master.runtime;
     const learner = `(sid: ${this.sid}, last zxid ${printZxid(learnerZxid)})`;
     if (choice.kind === "diff" || choice.kind === "trunc") {
       log.info(`Sending ${choice.kind.toUpperCase()} zxid=${printZxid(choice.zxid)} to learner ${learner}`);
       this.send(choice.kind === "diff" ? packetType.diff : packetType.trunc, choice.zxid, null);
-      for (const proposal of choice.missing) {
-        this.send(packetType.proposal, proposal.header.zxid, proposal.bytes);
-        this.send(packetType.commit, proposal.header.zxid, null);
+      const packets = encodeCommitted(choice.missing);
+      if (choice.missing.length <= diffInOneTurnMax) {
+        for (const packet of packets) this.sendEncoded(packet);
+        return null;
       }
-      return null;
+      this.counters.packetsSent += 2 * choice.missing.length;
+      this.#backlog = [];
+      return packets;
     }
     const zxid = this.#database.lastProcessedZxid;
     log.info(`Sending snapshot last zxid of peer is ${printZxid(learnerZxid)}, zxid of leader is ${printZxid(zxid)}`);
     this.send(packetType.snap, zxid, null);
     this.#backlog = [];
-    // The image is taken in one turn, so it shows one moment.
-    return [...this.#database.serialize(), snapshotSignature];
+    // A large image is fuzzy, as Apache's is. The backlog has every transaction that is committed while it is read.
+    return withSignature(this.#database.serialize());
   }
 
-  async #sendImage(pieces: readonly Buffer[]): Promise<void> {
+  /** Clients are served between two turns, however large the tree is. */
+  async #sendPieces(pieces: Iterable<Uint8Array>): Promise<void> {
+    let bytesInTurn = 0;
     for (const piece of pieces) {
       this.connection.sendBytes(piece);
       if (!this.connection.flush()) await this.connection.drained();
+      bytesInTurn += piece.length;
+      if (bytesInTurn < bytesInTurnMax) continue;
+      bytesInTurn = 0;
+      await new Promise<void>((resolve) => this.#master.runtime.timers.soon(resolve));
+      if (!this.connection.isOpen) throw new QuorumConnectionEnded("the connection ended during the synchronisation");
     }
     const backlog = this.#backlog ?? [];
     this.#backlog = null;
@@ -247,4 +261,16 @@ export class LearnerHandler {
       receivedMs: this.#master.runtime.clock.monotonicMs(),
     });
   }
+}
+
+function* encodeCommitted(proposals: readonly Proposal[]): Generator<Uint8Array> {
+  for (const { header, bytes } of proposals) {
+    yield encodeQuorumPacket({ type: packetType.proposal, zxid: header.zxid, data: bytes, authInfo: null });
+    yield encodeQuorumPacket({ type: packetType.commit, zxid: header.zxid, data: null, authInfo: null });
+  }
+}
+
+function* withSignature(image: Iterable<Buffer>): Generator<Uint8Array> {
+  yield* image;
+  yield snapshotSignature;
 }
