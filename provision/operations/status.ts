@@ -17,6 +17,7 @@ import { silentDaemons } from "../processes/silent-daemons.ts";
 import type { Place } from "../site/place.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { roleOf } from "../zookeeper-ensemble/servers.ts";
+import { findFailingSpouts } from "./failing-spouts.ts";
 import { siteOf } from "./site-of.ts";
 
 export interface ClusterStatus {
@@ -47,6 +48,8 @@ export interface TopologyStatus {
   readonly silent: readonly string[];
   /** The newest error of each component within the last ten minutes. */
   readonly errors: readonly ComponentError[];
+  /** The spouts whose tuples all fail. */
+  readonly failingSpouts: readonly string[];
   readonly threads: readonly ThreadOfWorker[];
   /** The bolts that one core holds back. */
   readonly heldBack: readonly HeldBack[];
@@ -103,7 +106,8 @@ async function topologyStatus(
   const errors = info === null ? [] : freshErrors(info, runtime.clock.nowMs() / 1000);
   const silent = info === null ? [] : silentSlots(info, runningWorkers(layout, rows));
   const [threads, held] = info === null ? [[], []] : [threadsOf(info), heldBack(info)];
-  return { ...told, scheduling: sched_status, silent, errors, threads, heldBack: held };
+  const failingSpouts = info === null ? [] : findFailingSpouts(info);
+  return { ...told, scheduling: sched_status, silent, errors, failingSpouts, threads, heldBack: held };
 }
 
 /** The newest error of these topologies, in one line; null: they have had none lately. */
@@ -157,7 +161,9 @@ function schedulerTrouble(topologies: readonly TopologyStatus[]): StatusPart[] {
   ];
 }
 
-function topologyTroubles({ name, status, workers, silent, errors, uptimeSecs }: TopologyStatus): StatusPart[] {
+function topologyTroubles(topology: TopologyStatus): StatusPart[] {
+  const { name, status, workers, silent, errors, uptimeSecs, scheduling, failingSpouts } = topology;
+  const why = scheduling === "" ? "" : ` (${visibleText(scheduling)})`;
   const isSilent = status === "ACTIVE" && (workers === 0 || silent.length > 0);
   if (isSilent && errors.length === 0 && uptimeSecs < startingSecs)
     return [{ well: true, text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` } }];
@@ -177,12 +183,18 @@ function topologyTroubles({ name, status, workers, silent, errors, uptimeSecs }:
   if (isSilent)
     troubles.unshift(
       workers === 0
-        ? { en: `${name}: it has no worker`, zh: `${name}：没有 worker` }
+        ? { en: `${name}: it has no worker${why}`, zh: `${name}：没有 worker${why}` }
         : {
             en: `${name}: no worker lives on ${silent.join(", ")}`,
             zh: `${name}：${silent.join("、")} 上没有存活的 worker`,
           },
     );
+  if (status === "ACTIVE")
+    for (const spout of failingSpouts.map(visibleText))
+      troubles.push({
+        en: `${name}: the tuples of ${spout} fail or time out, and none is acked`,
+        zh: `${name}：${spout} 的 tuple 不断失败或超时，没有一个被 ack`,
+      });
   return troubles.map((text) => ({ well: false, text }));
 }
 

@@ -5,6 +5,7 @@ import type { ExecutorRange, TaskCounters } from "../../executor/index.ts";
 import type { ClusterState } from "../../state/index.ts";
 import type { ThreadFacts } from "../threads/messages.ts";
 import { executorStats, type Snapshot, snapshotOf, type Window } from "./executor-stats.ts";
+import { FailingSpouts } from "./failing-spouts.ts";
 import type { WorkerSeat } from "./registration.ts";
 import { SnapshotWindows, windowsSecs } from "./snapshot-windows.ts";
 import { WeighedTimes } from "./weighed-times.ts";
@@ -31,6 +32,7 @@ export class Statistics {
   readonly #options: StatisticsOptions;
   readonly #windows: SnapshotWindows<Snapshot>;
   readonly #times = new WeighedTimes();
+  readonly #failing = new FailingSpouts();
   readonly #startMs: number;
   readonly #timers: Timer[];
   #writing: Promise<void> | null = null;
@@ -92,9 +94,10 @@ export class Statistics {
       );
       return { number, busy_percent: Math.round(100 * (threads[number]?.busy ?? 0)), cores: this.#options.cores };
     };
+    const stats = executorStats({ executors, now, windows, rate, threadOf });
     await state.setWorkerBeat(seat.topologyId, seat.node, seat.port, {
       storm_id: seat.topologyId,
-      executor_stats: executorStats({ executors, now, windows, rate, threadOf }),
+      executor_stats: this.#failing.mark(stats, runtime.clock.monotonicMs()),
       time_secs: Math.floor(runtime.clock.nowMs() / 1000),
       uptime_secs: Math.floor((runtime.clock.monotonicMs() - this.#startMs) / 1000),
     });

@@ -48,6 +48,8 @@ export const ExecutorStats = struct("ExecutorStats", {
   rate: required(4, double),
   /** Storm has no such field, and skips it (docs/decisions/058). */
   thread: optional(1000, ExecutorThread),
+  /** storm-lab only: for so many seconds, tuples of this spout have failed and none was acked. */
+  failing_secs: optional(1001, i32),
 });
 export type ExecutorStats = TypeOf<typeof ExecutorStats>;
 
