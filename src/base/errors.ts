@@ -39,6 +39,8 @@ export interface ErrorParts {
   readonly retriable?: boolean;
   /** Stack frames of the author's own code, shown under the three lines. Default: none. */
   readonly trace?: readonly string[];
+  /** Values for code that handles the error. They cross threads and processes. Default: none. */
+  readonly details?: Readonly<Record<string, string>>;
   readonly cause?: unknown;
 }
 
@@ -58,6 +60,7 @@ export class StormLabError extends Error {
   readonly hint: string;
   readonly exitCode: ExitCode;
   readonly retriable: boolean;
+  readonly details: Readonly<Record<string, string>>;
   readonly trace: readonly string[];
   /** The texts in every language in which they were given. */
   readonly words: Pick<ErrorParts, "what" | "why" | "hint">;
@@ -72,6 +75,7 @@ export class StormLabError extends Error {
     this.exitCode = parts.exitCode ?? exitCodes.bug;
     this.retriable = parts.retriable ?? false;
     this.trace = parts.trace ?? [];
+    this.details = parts.details ?? {};
   }
 }
 
@@ -96,6 +100,7 @@ export function errorToData(error: StormLabError): ErrorData {
     exitCode: error.exitCode,
     retriable: error.retriable,
     trace: error.trace,
+    ...(Object.keys(error.details).length === 0 ? {} : { details: error.details }),
     ...(cause === undefined ? {} : { cause: { message: cause.message, stack: cause.stack ?? cause.message } }),
   };
 }

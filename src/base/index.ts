@@ -39,6 +39,7 @@ export {
   plainAddress,
   urlEncoded,
 } from "./runtime/addresses.ts";
+export { parseDatabaseAddress } from "./runtime/databases/address.ts";
 export { type FaultPlan, gateBetween, type NetworkFault, parseFaultPlan } from "./runtime/faults/fault-plan.ts";
 export { faultyLinks, faultyNet } from "./runtime/faults/faulty-network.ts";
 export { Gates } from "./runtime/faults/gates.ts";

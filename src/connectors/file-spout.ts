@@ -13,6 +13,7 @@ import {
 } from "../topology/index.ts";
 import { noFiles } from "./errors.ts";
 import { FileOffsets } from "./files/file-offsets.ts";
+import { requireFilesHost } from "./files/files-host.ts";
 import type { FollowedFile } from "./files/followed-file.ts";
 import { FollowedFiles, type ReadLines } from "./files/followed-files.ts";
 import type { Line } from "./files/lines.ts";
@@ -45,7 +46,7 @@ class Emitted {
  * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all machines have. Renamed
  * files are read to their end, and new ones are found within a second. A failed line is emitted again. ZooKeeper keeps how far all lines
  * are acked, under the names of topology and spout. A restarted worker, or a topology that is submitted again, continues there. `storm-lab
- * local` ends when every file is read.
+ * local` ends when every file is read. If a task comes to a host without these files, the whole topology moves back to the one that has them.
  *
  * @example
  * new TopologyBuilder().setSpout("lines", new FileSpout("/var/log/nginx/access.log*"), 2);
@@ -75,14 +76,17 @@ export class FileSpout extends BaseRichSpout {
     this.collector = collector;
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
+    const offsets = new FileOffsets(this.state, `files/${context.topologyName}/${thisComponentId}`, this.context.host);
+    const kept = await offsets.load();
+    await requireFilesHost(this.context, kept);
     this.files = new FollowedFiles({
       runtime,
       pattern: this.pattern,
-      offsets: new FileOffsets(this.state, `files/${context.topologyName}/${thisComponentId}`),
+      offsets,
       isMine: (inode) => BigInt(inode) % tasks === BigInt(thisTaskIndex),
     });
     this.context.atFailure(() => this.files.close());
-    const isAnyThere = await this.files.begin();
+    const isAnyThere = await this.files.begin(kept);
     if (!isAnyThere && thisTaskIndex === 0) collector.reportError(noFiles(this.pattern));
   }
 

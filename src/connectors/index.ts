@@ -1,6 +1,7 @@
 /** These spouts and bolts connect a topology to files, databases and Kafka. */
 export { FileSpout } from "./file-spout.ts";
 export { FileOffsets, type Offset } from "./files/file-offsets.ts";
+export { requireFilesHost } from "./files/files-host.ts";
 export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } from "./files/found-files.ts";
 export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/followed-topics.ts";

@@ -333,6 +333,7 @@ export class TaskRunner {
       runtime: this.options.runtime,
       rouse: () => this.executorOfTask.get(taskId)?.rouse(),
       fail: (thrown) => this.fail({ componentId: component.id, taskId, thrown }),
+      reportError: (thrown) => this.options.listener.reported({ componentId: component.id, taskId, thrown }),
       isBlocked: () => (this.executorOfTask.get(taskId)?.blocked ?? 0) > 0,
       atFailure: (cleanup) => this.cleanups.add(cleanup),
     });

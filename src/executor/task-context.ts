@@ -17,6 +17,8 @@ import { componentOf, isSystemKind, type PlannedComponent, type TopologyPlan } f
 export interface WorkerIdentity {
   readonly topologyId: string;
   readonly topologyName: string;
+  /** Null: the worker is not part of a cluster. */
+  readonly host: string | null;
   readonly port: number;
   /** In ascending order. */
   readonly tasks: readonly number[];
@@ -28,7 +30,7 @@ export interface WorkerIdentity {
 }
 
 /** What a SystemContext knows about its task's surroundings. */
-export type TaskSystem = Pick<SystemContext, "runtime" | "rouse" | "fail" | "isBlocked" | "atFailure">;
+export type TaskSystem = Pick<SystemContext, "runtime" | "rouse" | "fail" | "reportError" | "isBlocked" | "atFailure">;
 
 /** The author's counters and gauges by name. Gauges are read now. */
 export interface UserMetrics {
@@ -50,6 +52,8 @@ export class TaskContext implements SystemContext {
   readonly runtime: Runtime;
   readonly rouse: () => void;
   readonly fail: (thrown: unknown) => void;
+  readonly reportError: (error: unknown) => void;
+  readonly host: string | null;
   readonly isBlocked: () => boolean;
   readonly atFailure: (end: () => Promise<unknown>) => void;
   readonly isToldLater: boolean = false;
@@ -69,6 +73,8 @@ export class TaskContext implements SystemContext {
     this.runtime = system.runtime;
     this.rouse = system.rouse;
     this.fail = system.fail;
+    this.reportError = system.reportError;
+    this.host = worker.host;
     this.isBlocked = system.isBlocked;
     this.atFailure = system.atFailure;
     this.resourcesDirectory = worker.resourcesDirectory;

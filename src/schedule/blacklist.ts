@@ -136,6 +136,13 @@ function needed(cluster: Cluster, avoided: readonly string[], hostOf: ReadonlyMa
     if (cluster.needsScheduling(topology)) short += topology.details.numWorkers - cluster.workersOf(topology).length;
   for (const node of cluster.nodes) if (!avoided.includes(node.id)) short -= node.free.length;
   const present = avoided.filter((id) => hostOf.has(id));
+  for (const topology of cluster.topologies) {
+    // Free slots do not help a topology that cannot run on their nodes.
+    if (topology.details.closedNodes === undefined || cluster.unassigned(topology).length === 0) continue;
+    const usable = cluster.nodesFor(topology);
+    if (cluster.freeSlots(usable.filter(({ id }) => !avoided.includes(id))) > 0) continue;
+    for (const { id } of usable) if (present.includes(id)) released.add(id);
+  }
   for (const host of [...new Set(present.map((id) => hostOf.get(id) ?? ""))].sort()) {
     if (short <= 0) break;
     for (const id of present.filter((one) => hostOf.get(one) === host)) {

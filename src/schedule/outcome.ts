@@ -1,4 +1,5 @@
 /** Turns the cluster at the end of a round into nimbus's answer: assignments, and a sentence for each topology. */
+import { topologyHostKey } from "../topology/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { PlannedTopology } from "./planned-topology.ts";
 import type { AssignedWorker, Schedule, TopologyStatus } from "./snapshot.ts";
@@ -12,6 +13,8 @@ export function outcome(cluster: Cluster, messages: ReadonlyMap<string, string> 
     const workers = cluster.workersOf(topology);
     const unassigned = cluster.unassigned(topology).map(({ tasks }) => tasks);
     const wants = messages.has(topology.id) ? null : wantsOf(topology, workers.length, unassigned.length);
+    const host = topology.details.conf[topologyHostKey];
+    const onlyHost = typeof host === "string" ? describeOnlyHost(cluster, host) : null;
     if (wants !== null) slots ??= slotsOf(cluster);
     assignments.set(
       topology.id,
@@ -22,7 +25,11 @@ export function outcome(cluster: Cluster, messages: ReadonlyMap<string, string> 
       })),
     );
     status.set(topology.id, {
-      message: messages.get(topology.id) ?? (wants === null ? fullyScheduled : `Not enough slots ${wants}: ${slots}`),
+      message:
+        messages.get(topology.id) ??
+        (wants === null
+          ? `${fullyScheduled}${onlyHost === null ? "" : ` on ${host} (${topologyHostKey})`}`
+          : `Not enough slots ${wants}: ${onlyHost ?? slots}`),
       unassigned,
       workers: workers.length,
     });
@@ -36,6 +43,11 @@ export const fullyScheduled = "Fully Scheduled";
 function wantsOf({ usefulWorkers, executors }: PlannedTopology, workers: number, waiting: number): string | null {
   if (waiting > 0) return `for ${waiting} of ${executors.length} executors`;
   return workers >= usefulWorkers ? null : `for ${usefulWorkers} workers, so all executors run in ${workers}`;
+}
+
+function describeOnlyHost(cluster: Cluster, host: string): string {
+  const isThere = [...cluster.nodes].some(({ supervisor }) => supervisor?.host === host);
+  return `${topologyHostKey} is ${host}, and ${isThere ? "it has no free slot" : "no supervisor runs there"}`;
 }
 
 /** Says why there are no slots. */

@@ -24,6 +24,17 @@ export const statefulErrorCodes: ErrorCodes = {
     hint: "Take the cycle out.",
     zh: { meaning: "带状态的 topology 里有环：环上的 bolt 会一直等待自己的那一份 checkpoint。", hint: "去掉这个环。" },
   },
+  "SL-STATEFUL-FILE-GONE": {
+    meaning:
+      "The SQLite file of a state was removed. A topology that has used the file does not go on. One that was submitted later begins " +
+      "with an empty state.",
+    hint: "Put the file back. Or kill the topology and submit it again, to begin anew.",
+    zh: {
+      meaning:
+        "保存状态的 SQLite 文件被删除了。用过这个文件的 topology 不会继续运行；之后提交的 topology 从空状态开始。",
+      hint: "把文件放回去。或者终止 topology 并重新提交，从头开始。",
+    },
+  },
   "SL-STATEFUL-PROVIDER": {
     meaning: "`topology.state.provider` or its config names no place where states can be kept.",
     hint: "Set it to memory, sqlite or redis.",

@@ -2,6 +2,7 @@
 export { BaseStatefulBolt } from "./base-stateful-bolt.ts";
 export { BaseWindowedBolt } from "./base-windowed-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
+export { openStateDatabase } from "./state-database.ts";
 export { MemoryStore } from "./state-store.ts";
 export type { IStatefulBolt } from "./stateful-bolt.ts";
 export { BaseStatefulWindowedBolt } from "./stateful-windowed-bolt.ts";

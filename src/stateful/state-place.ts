@@ -1,6 +1,7 @@
 /** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
 import { exitCodes, StormLabError } from "../base/index.ts";
 import type { Conf, SystemContext, TopologyContext } from "../topology/index.ts";
+import { openStateDatabase } from "./state-database.ts";
 import { MemoryStore, type StateStore } from "./state-store.ts";
 
 const providerKey = "topology.state.provider";
@@ -39,7 +40,8 @@ export async function openStateStore(conf: Conf, context: SystemContext): Promis
   const { HOME: home = runtime.fs.temporaryDirectory, STORM_LAB_HOME: ownFolder } = runtime.processes.environment;
   const address = stateAddress(conf, ownFolder || `${home}/.storm-lab`, topologyName);
   if (address === null) return new MemoryStore();
-  const database = await runtime.databases.open(address);
+  // The users of two hosts may have different home folders.
+  const database = await openStateDatabase(context, address, conf[configKey] ? undefined : `~/${topologyName}`);
   context.atFailure(() => database.close());
   return database;
 }

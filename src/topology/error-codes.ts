@@ -13,6 +13,26 @@ export const topologyErrorCodes: ErrorCodes = {
       hint: "取一个简单的名字，例如 word-count。",
     },
   },
+  "SL-DATA-ELSEWHERE": {
+    meaning:
+      "A task runs on one host, and its SQLite file, or the files that it reads, lie on another. The worker asks nimbus to run the " +
+      "whole topology there. You see this error only if that fails.",
+    hint: "Run the rebalance that the error shows. For states on several hosts, use Redis.",
+    zh: {
+      meaning:
+        "task 在一台主机上运行，而它的 SQLite 文件或它读取的文件在另一台上。worker 会请 nimbus 把整个 topology 移过去。只有这一步失败，你才会看到这个错误。",
+      hint: "运行错误信息给出的 rebalance 命令。要在多台主机上保存状态，请使用 Redis。",
+    },
+  },
+  "SL-DATA-LEFT": {
+    meaning:
+      "storm-lab.topology.host names another host than the one that has a task's files. The task goes on with what it finds there.",
+    hint: "If the results need the old data, copy the files before you name the new host.",
+    zh: {
+      meaning: "storm-lab.topology.host 指定的主机不是 task 的文件所在的主机。task 会用新主机上现有的内容继续运行。",
+      hint: "如果结果需要旧数据，请先复制文件，再指定新主机。",
+    },
+  },
   "SL-NO-SPOUT": {
     meaning: "A topology needs at least one spout: nothing else brings tuples in.",
     hint: "Add one with setSpout.",

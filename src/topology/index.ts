@@ -32,6 +32,7 @@ export {
 } from "./config.ts";
 export type { Counter, Published, TopologyContext, WorkerTopologyContext } from "./context.ts";
 export { cyclesOf } from "./cycles.ts";
+export { isSameMachine, readDataHost, requireDataHost, topologyHostKey } from "./data-host.ts";
 export { type FieldList, Fields, fieldNames, Values } from "./fields.ts";
 export type { TopologyFrame } from "./frames.ts";
 export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";

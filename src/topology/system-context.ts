@@ -9,6 +9,10 @@ export interface SystemContext extends TopologyContext {
   rouse(): void;
   /** Ends the worker, as if a component had thrown. */
   fail(thrown: unknown): void;
+  /** Shows an error in the UI and the log, like a collector's `reportError`. The task goes on. */
+  reportError(error: unknown): void;
+  /** The name of the worker's host in its cluster. Null: a local run, or a component in a process of its own. */
+  readonly host: string | null;
   /** True: the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
   isBlocked(): boolean;
   /** Calls `end` once when the worker has failed, and logs its error. `cleanup` and `close` are not called then. */

@@ -37,6 +37,8 @@ export interface WorkerOptions {
   readonly assignment: TasksOfWorkers;
   /** This worker's number. */
   readonly worker: number;
+  /** The name of its host in the cluster. Default: there is no cluster. */
+  readonly host?: string | null;
   /** The port of its slot; 0: none. */
   readonly port: number;
   readonly codeDirectory: string;
@@ -108,6 +110,7 @@ export class Worker {
     const identity = {
       topologyId: options.topologyId,
       topologyName: options.topologyName,
+      host: options.host ?? null,
       port: options.port,
       tasks: options.workerTasks ?? tasks,
       codeDirectory: options.codeDirectory,

@@ -30,6 +30,8 @@ const own: Readonly<Record<string, string>> = {
   "storm-lab.worker.thread.memory.max.mb":
     "storm-lab only: a further thread whose objects need more memory ends its worker",
   "storm-lab.executor.hang.secs": "storm-lab only: a call of a component that lasts this long ends its worker",
+  "storm-lab.topology.host":
+    "storm-lab only: all workers run on this host; it is set by itself when a task finds its files there",
 };
 
 const known: Keys = Object.fromEntries(

@@ -7,15 +7,20 @@ export interface Offset {
   readonly position: number;
   /** A mark of the text before the position, made by `markAt`. */
   readonly mark: string;
+  /** The host that has read the file. Absent: a local run. */
+  readonly host?: string;
 }
 
 export class FileOffsets {
   private readonly state: TransactionalState;
   private readonly folder: string;
+  private readonly host: Pick<Offset, "host">;
   /** The last written offset of each file, by inode. */
   private readonly kept = new Map<string, Offset>();
 
-  constructor(state: TransactionalState, folder: string) {
+  /** `host`: it is written with each offset. Null: a local run. */
+  constructor(state: TransactionalState, folder: string, host: string | null) {
+    this.host = host === null ? {} : { host };
     this.state = state;
     this.folder = folder;
   }
@@ -37,7 +42,7 @@ export class FileOffsets {
   }
 
   async keep(inode: string, offset: Offset): Promise<void> {
-    await this.state.set(`${this.folder}/${inode}`, JSON.stringify(offset));
+    await this.state.set(`${this.folder}/${inode}`, JSON.stringify({ ...this.host, ...offset }));
     this.kept.set(inode, offset);
   }
 

@@ -33,10 +33,9 @@ export class FollowedFiles {
     this.options = options;
   }
 
-  /** Returns false when no file matches the pattern now. */
-  async begin(): Promise<boolean> {
-    const { runtime, offsets } = this.options;
-    const kept = await offsets.load();
+  /** `kept`: the loaded offsets. Returns false when no file matches the pattern now. */
+  async begin(kept: ReadonlyMap<string, Offset>): Promise<boolean> {
+    const { runtime } = this.options;
     const found = await this.find(kept);
     for (const [inode, offset] of kept)
       if (this.options.isMine(inode) && !this.files.has(inode)) await this.followRenamed(inode, offset);

@@ -21,7 +21,12 @@ export class ChildContext extends TaskContext {
     const topologyName = String(plan.conf["topology.name"] ?? "");
     const topologyId = String(plan.conf["storm.id"] ?? topologyName);
     const transactional = new MemoryTransactionalState();
-    super(plan, { topologyId, topologyName, port: 0, tasks: [], transactional, ...places }, told.taskid, system);
+    super(
+      plan,
+      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...places },
+      told.taskid,
+      system,
+    );
     this.#told = told;
     this.#refuse("thisWorkerPort", "the port of its worker");
     this.#refuse("thisWorkerTasks", "the other tasks of its worker");

@@ -70,6 +70,7 @@ export class ComponentProcess {
         // The worker decides when it asks a spout for tuples.
         rouse: () => {},
         fail: (thrown) => this.#threw(thrown),
+        reportError: (error) => runtime.log.error(messageOf(error)),
         isBlocked: () => parent.isFull,
         // The process ends, and everything that it has started ends with it.
         atFailure: () => {},

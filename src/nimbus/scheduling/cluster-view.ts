@@ -5,6 +5,7 @@ import { messageOf, type Runtime } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { ClusterSnapshot, ExistingWorker, SupervisorDetails, TopologyDetails } from "../../schedule/index.ts";
 import { type ClusterState, readProblem, runsJava } from "../../state/index.ts";
+import { topologyHostKey } from "../../topology/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../wire/thrift/index.ts";
 import { numberOf } from "../conf-values.ts";
 import type { HeartbeatCache, LifeRules } from "../heartbeats.ts";
@@ -103,16 +104,27 @@ export function snapshotOf(
     const dead = executors.filter((executor) => !alive.has(String(executor)));
     if (dead.length > 0) deadExecutors.set(id, dead);
   }
-  const withoutJava = new Set([...view.supervisors].flatMap(([id, info]) => (runsJava(info) ? [] : [id])));
   return {
     supervisors: [...view.supervisors].map(([id, info]) => supervisorDetails(id, info, view.untouchable)),
     topologies: view.topologies.map((topology) => ({
       ...topologyDetails(topology),
-      ...(topology.shape.isJava ? { closedNodes: withoutJava } : {}),
+      ...findClosedNodes(topology.shape, view.supervisors),
     })),
     assignments,
     deadExecutors,
   };
+}
+
+/** A Java topology needs a node with Java, and `storm-lab.topology.host` closes all other hosts. */
+function findClosedNodes(
+  { conf, isJava }: TopologyShape,
+  supervisors: ReadonlyMap<string, SupervisorInfo>,
+): Pick<TopologyDetails, "closedNodes"> {
+  const host = conf[topologyHostKey];
+  if (!isJava && typeof host !== "string") return {};
+  const isClosed = (info: SupervisorInfo) =>
+    (isJava && !runsJava(info)) || (typeof host === "string" && info.hostname !== host);
+  return { closedNodes: new Set([...supervisors].flatMap(([id, info]) => (isClosed(info) ? [id] : []))) };
 }
 
 /** Returns the workers of an assignment, each with its executors. */

@@ -1,6 +1,14 @@
 /** Emits the lines of files in batches. A replayed batch has the same lines, so each line counts once. */
 import { resolve } from "node:path";
-import { FileOffsets, findRenamed, type Line, markAt, openFound, readLines } from "../../connectors/index.ts";
+import {
+  FileOffsets,
+  findRenamed,
+  type Line,
+  markAt,
+  openFound,
+  readLines,
+  requireFilesHost,
+} from "../../connectors/index.ts";
 import {
   type Conf,
   type FieldList,
@@ -36,8 +44,12 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   }
 
   getCoordinator(streamId: string, _conf: Conf, context: TopologyContext): BatchCoordinator<readonly FileRange[]> {
-    const { runtime, transactional } = systemContext(context);
-    return new FileBatches(runtime, this.pattern, new FileOffsets(transactional, `${streamId}/files`));
+    const system = systemContext(context);
+    return new FileBatches(
+      system,
+      this.pattern,
+      new FileOffsets(system.transactional, `${streamId}/files`, system.host),
+    );
   }
 
   getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Emitter<readonly FileRange[]> {
@@ -52,9 +64,10 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   }
 }
 
-async function emitRange({ runtime }: SystemContext, range: FileRange, collector: TridentCollector): Promise<void> {
+async function emitRange(context: SystemContext, range: FileRange, collector: TridentCollector): Promise<void> {
   const { path, from, to } = range;
-  const lines = await linesOf(runtime.fs, range);
+  const lines = await linesOf(context.runtime.fs, range);
+  if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
   if (lines === null)
     throw new ReportedFailedException(`${path} is gone, and its lines from byte ${from} to ${to} were not counted yet`);
   for (const { text } of lines) collector.emit([text, path]);

@@ -11,7 +11,9 @@ import {
   type Offset,
   openFound,
   quietMs,
+  requireFilesHost,
 } from "../../connectors/index.ts";
+import type { SystemContext } from "../../topology/index.ts";
 import type { BatchCoordinator } from "./spout.ts";
 
 /** Whole lines of a file, for one task to read. */
@@ -22,6 +24,8 @@ export interface FileRange {
   readonly to: number;
   /** A mark of the text before `to`, made by `markAt`. */
   readonly mark: string;
+  /** The host that has found the file. Absent: a local run. */
+  readonly host?: string;
 }
 
 /**
@@ -34,6 +38,7 @@ const batchBytes = 16 * 1024 * 1024;
 const lookAgainMs = 200;
 
 export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
+  readonly #context: SystemContext;
   readonly #runtime: Runtime;
   readonly #pattern: string;
   readonly #offsets: FileOffsets;
@@ -44,8 +49,9 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   #isAllRead = false;
   #nextLookMs = 0;
 
-  constructor(runtime: Runtime, pattern: string, offsets: FileOffsets) {
-    this.#runtime = runtime;
+  constructor(context: SystemContext, pattern: string, offsets: FileOffsets) {
+    this.#context = context;
+    this.#runtime = context.runtime;
     this.#pattern = pattern;
     this.#offsets = offsets;
   }
@@ -77,6 +83,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   async #recall(previous: readonly FileRange[]): Promise<Map<string, Offset>> {
     const places = await this.#offsets.load();
     for (const range of previous) places.set(range.inode, endOf(range));
+    await requireFilesHost(this.#context, places);
     return places;
   }
 
@@ -130,13 +137,21 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
       const from = isSame ? place.position : 0;
       const to = await endOfLines(file, from, { takesRest: clock.nowMs() - found.modifiedMs >= quietMs });
       if (to === from) return null;
-      return { inode: found.inode, path: found.path, from, to, mark: await markAt(file, to) };
+      const { host } = this.#context;
+      return {
+        inode: found.inode,
+        path: found.path,
+        from,
+        to,
+        mark: await markAt(file, to),
+        ...(host === null ? {} : { host }),
+      };
     } finally {
       await file.close();
     }
   }
 }
 
-function endOf({ path, to, mark }: FileRange): Offset {
-  return { path, position: to, mark };
+function endOf({ path, to, mark, host }: FileRange): Offset {
+  return { path, position: to, mark, ...(host === undefined ? {} : { host }) };
 }

@@ -3,6 +3,7 @@
  * own key, and other programs can read it: `counts:["storm"]` is `3`. Source of the idea: RedisMapState of Storm 2.8.
  */
 import type { Database } from "../../base/index.ts";
+import { openStateDatabase } from "../../stateful/index.ts";
 import { type Conf, systemContext, type TopologyContext } from "../../topology/index.ts";
 import { type Backing, KeyedMapState, type Note } from "./map-state.ts";
 import type { Guarantee, MapState, StateFactory } from "./state.ts";
@@ -31,10 +32,10 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
     this.guarantee = guarantee;
   }
 
-  /** Throws SL-TRIDENT-PARTITIONS and the errors of `Databases.open`. */
+  /** Throws SL-TRIDENT-PARTITIONS and the errors of `openStateDatabase`. */
   async makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const { name, guarantee } = this;
-    const backing = new DatabaseBacking<T>(await systemContext(context).runtime.databases.open(this.database), name);
+    const backing = new DatabaseBacking<T>(await openStateDatabase(systemContext(context), this.database), name);
     const partitions = context.getComponentTasks(context.thisComponentId).length;
     return KeyedMapState.open({ name, guarantee, backing, partition: context.thisTaskIndex, partitions });
   }

@@ -103,6 +103,7 @@ export class AssignedWorker {
       plan,
       assignment: placement.tasks,
       worker: number,
+      host: placement.host,
       port: seat.port,
       codeDirectory: code.codeDirectory,
       resourcesDirectory: options.resourcesDirectory,

@@ -24,7 +24,7 @@ import {
   NodePlaces,
   openClusterState,
 } from "../../state/index.ts";
-import { Constants } from "../../topology/index.ts";
+import { Constants, readDataHost, topologyHostKey } from "../../topology/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../wire/thrift/index.ts";
 import { componentError } from "../component-error.ts";
 import { type Hang, hangError, hangFinder } from "../hangs.ts";
@@ -32,6 +32,7 @@ import { AssignedWorker } from "./assigned-worker.ts";
 import { errorText, writeError } from "./error-reports.ts";
 import { followCluster } from "./following.ts";
 import { Heartbeats } from "./heartbeats.ts";
+import { moveToHost } from "./move-to-host.ts";
 import { type Placement, placementOf, sameExecutors } from "./placement.ts";
 import { ownHost, register, unwanted, type WorkerSeat } from "./registration.ts";
 import { readTopologyFiles, type TopologyFiles } from "./topology-files.ts";
@@ -292,7 +293,15 @@ export class ClusterWorker {
   }
 
   #componentFailed(failure: ComponentFailure): void {
-    const reported = this.#worker?.report(failure) ?? Promise.resolve();
+    const report = () => this.#worker?.report(failure) ?? Promise.resolve();
+    const dataHost = this.#worker?.conf[topologyHostKey] == null ? readDataHost(failure.thrown) : null;
+    // A topology that moves to its data has no error to show.
+    const reported =
+      dataHost === null
+        ? report()
+        : moveToHost(this.#runtime, this.#conf, this.#seat.topologyId, dataHost).then((moves) =>
+            moves ? undefined : report(),
+          );
     void reported.then(() => this.#fail(componentError(failure)));
   }
 

@@ -35,6 +35,8 @@ export function placementOf(assignment: Assignment, own: Slot) {
   }
   for (const tasksHere of tasks.values()) tasksHere.sort((a, b) => a - b);
   return {
+    /** The name by which nimbus knows this worker's host. */
+    host: assignment.node_host.get(own.node) ?? own.node,
     /** This worker's executors, in the order of their tasks. Empty: the slot is no longer assigned. */
     executors: executors.sort(([a], [b]) => a - b),
     /** The tasks of every worker, by the workers' numbers. */

@@ -1,0 +1,32 @@
+/** Notices that a task has moved to a host that does not have the files it was reading. */
+import { isSameMachine, requireDataHost, type SystemContext } from "../../topology/index.ts";
+import type { Offset } from "./file-offsets.ts";
+import { findRenamed, openFound } from "./found-files.ts";
+import { markAt } from "./lines.ts";
+
+/**
+ * `offsets`: by inode. Of the files that another host has read, at least one must be here, as in a shared folder. A copy is not the same
+ * file: it has another inode, and nobody writes to it. Throws SL-DATA-ELSEWHERE.
+ */
+export async function requireFilesHost(context: SystemContext, offsets: ReadonlyMap<string, Offset>): Promise<void> {
+  const { host, runtime } = context;
+  if (host === null) return;
+  for (const [dataHost, files] of Map.groupBy(offsets, ([, offset]) => offset.host ?? host)) {
+    if (isSameMachine(dataHost, host) || (await hasAny(runtime.fs, files))) continue;
+    requireDataHost(context, files[0]?.[1].path ?? "", dataHost);
+  }
+}
+
+async function hasAny(fs: SystemContext["runtime"]["fs"], files: readonly [string, Offset][]): Promise<boolean> {
+  for (const [inode, { path, position, mark }] of files) {
+    const found = await findRenamed(fs, path, inode);
+    const handle = found === undefined ? null : await openFound(fs, found);
+    if (handle === null) continue;
+    try {
+      if ((await markAt(handle, position)) === mark) return true;
+    } finally {
+      await handle.close();
+    }
+  }
+  return false;
+}
