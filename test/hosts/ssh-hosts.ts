@@ -2,10 +2,12 @@
  * Machines for logins, each with a network, processes, users and a disk of its own, connected by a switch. They are kernel namespaces that
  * live as long as the test. If the test is killed, the kernel removes them with their cables and processes.
  */
+import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { chownSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { chownSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
+import { must } from "../../src/base/index.ts";
 import { type RunningProcess, repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
 
@@ -19,6 +21,7 @@ export interface SshHosts extends AsyncDisposable {
 
 export interface SshHostMachine {
   readonly name: string;
+  /** The present address. */
   readonly address: string;
   /** The host's key with its type, as in known_hosts. */
   readonly hostKey: string;
@@ -33,6 +36,11 @@ export interface SshHostMachine {
   powerOff(): Promise<void>;
   /** Resolves when somebody can log in. */
   powerOn(): Promise<void>;
+  /**
+   * Gives the machine an address that none has had, as DHCP does, also while it is off. Its name stays. The /etc/hosts of all hosts follow,
+   * and so does the one of this machine in `startNamedHosts`.
+   */
+  changeAddress(): void;
 }
 
 /** An ordinary user of every host. `root` has the same key and password. */
@@ -82,6 +90,10 @@ export async function startSshHosts(
     const net = freeNetwork();
     const numbers = Array.from({ length: count }, (_, index) => index + 1);
     const names = knowEachOther ? numbers.map((number) => `${net}.${number} node${number}\n`).join("") : "";
+    const addresses = new Map(numbers.map((number) => [number, `${net}.${number}`]));
+    const getAddress = (number: number) => must(addresses.get(number), `the address of node${number}`);
+    const hostsFiles = [join(localHome, "hosts"), ...numbers.map((number) => folder.join(`node${number}/etc/hosts`))];
+    let leases = count;
     const wall = startSwitch(net);
     running.push(wall);
     await wall.line(/^ready$/, timeouts.process);
@@ -90,7 +102,7 @@ export async function startSshHosts(
       const machine = startMachine(number, folder.join(`node${number}`), shared, init, setUp);
       running.push(machine);
       await machine.line(/Server listening on 0\.0\.0\.0/, timeouts.process);
-      connectHost(net, number, machine.pid, wall.pid);
+      connectHost(getAddress(number), number, machine.pid, wall.pid);
       return machine;
     };
     const hosts = numbers.map((number) => {
@@ -103,7 +115,9 @@ export async function startSshHosts(
       shared,
       hosts: hosts.map(({ number, disk, hostKey }) => ({
         name: `node${number}`,
-        address: `${net}.${number}`,
+        get address() {
+          return getAddress(number);
+        },
         hostKey,
         disk: join(disk, "disk"),
         setShell: (program) => writeUsers(disk, program),
@@ -111,11 +125,18 @@ export async function startSshHosts(
         plug: () => inside(wall.pid, `ip link set port${number} up`),
         powerOff: async () => {
           await machines.get(number)?.[Symbol.asyncDispose]();
+          machines.delete(number);
           // The kernel removes the cable with the machine, but only after some time.
           inside(wall.pid, `ip link del port${number} 2>/dev/null || true`);
         },
         powerOn: async () => {
           machines.set(number, await boot(number));
+        },
+        changeAddress: () => {
+          assert.ok(++leases < ownHostNumber, "the network has no unused address left");
+          const [before, after] = [getAddress(number), `${net}.${leases}`];
+          addresses.set(number, after);
+          moveAddress(machines.get(number)?.pid, hostsFiles, before, after);
         },
       })),
       [Symbol.asyncDispose]: end,
@@ -168,19 +189,29 @@ function startSwitch(net: string): RunningProcess {
   return inNamespaces([], ["sh", "-c", script, `switch of ${net}`]);
 }
 
+/** The last byte of this machine's address. */
+const ownHostNumber = 254;
+
 function connectThisMachine(net: string, wall: number): void {
   const cable = `lab${wall}`;
   shell(`ip link add ${cable} type veth peer name port0 netns ${wall}
-    ip addr add ${net}.254/24 dev ${cable} && ip link set ${cable} up`);
+    ip addr add ${net}.${ownHostNumber}/24 dev ${cable} && ip link set ${cable} up`);
   inside(wall, "ip link set port0 master switch up");
 }
 
-function connectHost(net: string, number: number, host: number, wall: number): void {
+function connectHost(address: string, number: number, host: number, wall: number): void {
   // The network card keeps its address, because other hosts remember it when the machine is switched off and on.
   const card = `02:00:00:00:00:${number.toString(16).padStart(2, "0")}`;
   inside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
   inside(wall, `ip link set port${number} master switch up`);
-  inside(host, `ip addr add ${net}.${number}/24 dev eth0 && ip link set eth0 up`);
+  inside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up`);
+}
+
+/** `pid` is absent for a machine that is off. The files are changed in place, because they are mounted. */
+function moveAddress(pid: number | undefined, hostsFiles: readonly string[], before: string, after: string): void {
+  if (pid !== undefined) inside(pid, `ip addr del ${before}/24 dev eth0 && ip addr add ${after}/24 dev eth0`);
+  for (const file of hostsFiles.filter((path) => existsSync(path)))
+    writeFileSync(file, readFileSync(file, "utf8").replaceAll(`${before} `, `${after} `));
 }
 
 function inside(pid: number, script: string): void {

@@ -2,6 +2,7 @@
 import { appendFile, copyFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type RunningProcess, repositoryRoot, startProcess } from "../kit/index.ts";
+import { startAtHome } from "./at-home.ts";
 import { type HostsOptions, hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 /** The executable that the hosts get. */
@@ -18,6 +19,25 @@ export async function startKnownHosts(options: HostsOptions = {}): Promise<SshHo
   return lab;
 }
 
+export interface NamedHosts extends SshHosts {
+  readonly isNamed: true;
+}
+
+/**
+ * Starts three hosts that cluster.yaml calls node1, node2 and node3, so that they can get new addresses. `startStormLab` finds the names in
+ * an /etc/hosts of its own. `more` holds further lines of cluster.yaml.
+ */
+export async function startNamedHosts(options: HostsOptions = {}, more = ""): Promise<NamedHosts> {
+  const lab = await startSshHosts(3, options);
+  const known = lab.hosts.map(({ name, hostKey }) => `${name} ${hostKey}\n`).join("");
+  await writeFile(join(lab.localHome, ".ssh", "known_hosts"), known);
+  const lines = lab.hosts.map(({ name, address }) => `${address} ${name}\n`).join("");
+  await writeFile(join(lab.localHome, "hosts"), `127.0.0.1 localhost\n${lines}`);
+  const names = lab.hosts.map(({ name }) => name);
+  await writeClusterFile(lab, more, names);
+  return { ...lab, isNamed: true };
+}
+
 /** `names` replace the hosts' addresses. `more` holds further lines of the file. */
 export async function writeClusterFile(lab: SshHosts, more = "", names?: readonly string[]): Promise<void> {
   const hosts = (names ?? lab.hosts.map(({ address }) => address)).map(
@@ -28,7 +48,9 @@ export async function writeClusterFile(lab: SshHosts, more = "", names?: readonl
 }
 
 /** Runs the executable there. Nobody is there to answer questions. */
-export function startStormLab({ localHome }: SshHosts, ...words: readonly string[]): RunningProcess {
+export function startStormLab(lab: SshHosts, ...words: readonly string[]): RunningProcess {
+  const { localHome } = lab;
+  if ("isNamed" in lab) return startAtHome(localHome, [program, ...words]);
   const env = { HOME: localHome, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
   return startProcess(program, words, { cwd: localHome, env });
 }
