@@ -87,6 +87,7 @@ export { layOut, prepareChange, prepareUp } from "./operations/up.ts";
 export { endingsOf, type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
 export { askAnyNimbus } from "./processes/ask-nimbus.ts";
 export { networkFaults } from "./processes/fault-file.ts";
+export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { removeStalePidFile, stalePidFiles } from "./processes/stale-pid-files.ts";
 export { lastWordsIn, requireNewPorts } from "./processes/start-errors.ts";
 export type { Ended, Host, Hosts, PersonsTerminal, RunOptions } from "./site/host.ts";

@@ -52,6 +52,12 @@ export class HostSite implements Site {
     return applyUpOnHosts(this.#place, prepared, options);
   }
 
+  /** The first node checks, because the nodes reach each other where this machine may not. */
+  async verify(interrupted: AbortSignal): Promise<void> {
+    const request = { do: "verify", layout: layoutWithin(this.#layout), isUnchanged: true } as const;
+    await callNode(await this.#place.hosts.hostOf(this.#layout.spec, 1), request, { signal: interrupted });
+  }
+
   planDown(keepData: boolean): Promise<Plan> {
     return planDownOnHosts(this.#place, this.#layout, keepData);
   }

@@ -14,7 +14,7 @@ import type { ProcessRow } from "../site/site.ts";
 export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly do: "observe"; readonly files: readonly WantedFile[]; readonly folders: readonly string[] }
   | { readonly do: "up" | "down"; readonly plan: Plan }
-  | { readonly do: "verify" }
+  | { readonly do: "verify"; readonly isUnchanged?: boolean }
   | { readonly do: "list" }
   | { readonly do: "examine"; readonly withFiles: boolean }
   | { readonly do: "engine"; readonly engine: ClusterSpec["engine"] }
@@ -42,14 +42,14 @@ export type NodeLine =
   | { readonly error: ErrorData };
 
 /** Turns maps and sets into lists, since JSON has neither. */
-export function plainObserved({ running, workers, files, folders, software, spareNodes }: Observed) {
+export function plainObserved({ running, workers, files, folders, software, ...plain }: Observed) {
   return {
     running: [...running],
     workers: [...workers],
     files: [...files],
     folders: [...folders],
     software: [...software],
-    spareNodes,
+    ...plain,
   };
 }
 
@@ -57,11 +57,11 @@ type PlainObserved = ReturnType<typeof plainObserved>;
 
 export function observedOf({ folders, software, ...plain }: PlainObserved): Observed {
   return {
+    ...plain,
     running: new Map(plain.running),
     workers: new Map(plain.workers),
     files: new Map(plain.files),
     folders: new Set(folders),
     software: new Set(software),
-    spareNodes: plain.spareNodes,
   };
 }

@@ -41,7 +41,7 @@ async function answer(options: NodeServiceOptions, request: NodeRequest): Promis
       await site.applyDown(request.plan, { onStep });
       return null;
     case "verify":
-      await verifyCluster(place.runtime, layout);
+      await verifyCluster(place.runtime, layout, { isUnchanged: request.isUnchanged === true });
       return null;
     case "list":
       return site.list();

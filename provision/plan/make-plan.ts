@@ -29,6 +29,8 @@ export interface Observed extends ObservedProcesses {
   readonly software: ReadonlySet<string>;
   /** The folders of nodes that are no longer wanted. */
   readonly spareNodes: readonly string[];
+  /** The ids of daemons that stay bound to an address which their machine no longer has. Default: none. */
+  readonly atOldAddress?: readonly string[] | undefined;
 }
 
 /**
@@ -58,6 +60,7 @@ export function planUp(
       return stopWithWorkers(observed, process, reasons.gone).map((action) => ({ ...action, isForGood: true }));
     if (program === "other") return stopWithWorkers(observed, process, reasons.program);
     if (replaced.includes(daemon)) return stopWithWorkers(observed, process, replacedBy(layout, daemon));
+    if (observed.atOldAddress?.includes(process.id) === true) return [stop(process, reasons.address)];
     const isChanged = daemon.configFiles.some((file) => changed.has(file));
     return isChanged ? [stop(process, reasons.changed)] : [];
   });
@@ -170,6 +173,7 @@ const reasons = {
   gone: { en: "the cluster does not need it any more", zh: "集群不再需要它" },
   program: { en: "this version of storm-lab replaces it", zh: "由当前版本的 storm-lab 接替" },
   changed: { en: "its configuration changes", zh: "它的配置有变化" },
+  address: { en: "its host has a new address", zh: "它的主机换了地址" },
   kept: { en: "its data is kept", zh: "数据会保留" },
   removed: { en: "the cluster is removed", zh: "集群要删除" },
   orphan: { en: "its supervisor does not run", zh: "它的 supervisor 没有在运行" },

@@ -67,8 +67,15 @@ export class LocalSite implements Site {
         started.push(one);
         return one;
       },
-      verify: () => verifyCluster(runtime, layout, started, checkpoint),
+      verify: () => verifyCluster(runtime, layout, { started, checkpoint }),
     });
+  }
+
+  verify(interrupted: AbortSignal): Promise<void> {
+    const checkpoint = () => {
+      if (interrupted.aborted) throw upInterrupted();
+    };
+    return verifyCluster(this.#place.runtime, this.#layout, { checkpoint, isUnchanged: true });
   }
 
   async planDown(keepData: boolean): Promise<Plan> {

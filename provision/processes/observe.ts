@@ -6,6 +6,7 @@ import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts"
 import type { WantedFile } from "../machine/wanted-file.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import { clusterFolder, idOfFolder, seatFiles } from "../zookeeper-ensemble/layout.ts";
+import { findStaleListeners } from "./stale-listeners.ts";
 import { type WorkerProcess, workersOf } from "./workers.ts";
 
 export async function observe(
@@ -21,12 +22,14 @@ export async function observe(
   );
   const nodeNames = await existingNodes(runtime, layout.folder);
   const wanted = new Set(layout.nodes.map(({ name }) => name));
+  const ofApache = layout.daemons.filter(({ args }) => args.includes("--apache"));
   return {
     ...(await observeProcesses(runtime, layout.folder)),
     files: new Map(texts),
     folders: new Set(stats.flatMap(([path, stat]) => (stat?.kind === "directory" ? [path] : []))),
     software: new Set(software),
     spareNodes: nodeNames.filter((name) => !wanted.has(name)).map((name) => `${layout.folder}/${name}`),
+    atOldAddress: (await findStaleListeners(runtime, ofApache)).map(({ id }) => id),
   };
 }
 

@@ -12,12 +12,20 @@ const patienceMs = 30_000;
 const javaPatienceMs = 120_000;
 const pollMs = 50;
 
-/** `checkpoint` throws when the user wants to stop. Rejects with SL-DAEMON-ENDED and SL-UP-DEADLINE. */
+export interface VerifyOptions {
+  /** The daemons that were just started. The wait fails if one of them ends. Default: none. */
+  readonly started?: readonly LaunchedDaemon[];
+  /** Throws when the user wants to stop. */
+  readonly checkpoint?: () => void;
+  /** True: the command has changed nothing, so every ZooKeeper server of the cluster must serve. Default: a majority is enough. */
+  readonly isUnchanged?: boolean;
+}
+
+/** Rejects with SL-DAEMON-ENDED and SL-UP-DEADLINE. */
 export async function verifyCluster(
   runtime: Runtime,
   layout: ClusterLayout,
-  started: readonly LaunchedDaemon[] = [],
-  checkpoint = () => {},
+  { started = [], checkpoint = () => {}, isUnchanged = false }: VerifyOptions = {},
 ): Promise<void> {
   const ended: LaunchedDaemon[] = [];
   for (const one of started) one.child.exited.then(() => ended.push(one)).catch(() => {});
@@ -27,17 +35,19 @@ export async function verifyCluster(
     checkpoint();
     const [first] = ended;
     if (first !== undefined) throw await daemonEnded(runtime, first);
-    const missing = await missingOf(runtime, layout);
+    const missing = await missingOf(runtime, layout, isUnchanged);
     if (missing === null) return;
-    if (runtime.clock.monotonicMs() > deadlineMs) throw notInTime(missing, layout, waitMs);
+    if (runtime.clock.monotonicMs() > deadlineMs) throw notInTime(missing, layout, waitMs, isUnchanged);
     await pause(runtime.timers, pollMs);
   }
 }
 
 /** Says what is still missing. Null: nothing. */
-async function missingOf(runtime: Runtime, layout: ClusterLayout): Promise<string | null> {
+async function missingOf(runtime: Runtime, layout: ClusterLayout, needsAllServers: boolean): Promise<string | null> {
   const roles = await Promise.all(layout.zooKeepers.map((server) => roleOf(runtime, server)));
   if (!serves(roles)) return `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`;
+  const idle = layout.ensemble.seats.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
+  if (needsAllServers && idle !== undefined) return `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`;
   const summary = await clusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return "a nimbus that leads";
@@ -56,7 +66,8 @@ function serves(roles: readonly ServerRole[]): boolean {
   return serving.length > roles.length / 2 && serving.some((role) => role === "leader" || role === "standalone");
 }
 
-function notInTime(missing: string, layout: ClusterLayout, waitMs: number): StormLabError {
+function notInTime(missing: string, layout: ClusterLayout, waitMs: number, isUnchanged: boolean): StormLabError {
+  const doctor = `storm-lab doctor --cluster ${layout.spec.name}`;
   return new StormLabError({
     code: "SL-UP-DEADLINE",
     what: {
@@ -67,10 +78,12 @@ function notInTime(missing: string, layout: ClusterLayout, waitMs: number): Stor
       en: "its processes run, but cannot find each other, or refuse each other",
       zh: "进程都在运行，但互相找不到或不接受对方",
     },
-    hint: {
-      en: "storm-lab up --retain   keeps everything after a failure; then storm-lab doctor   finds the cause",
-      zh: "storm-lab up --retain   失败后保留现场；再用 storm-lab doctor   查找原因",
-    },
+    hint: isUnchanged
+      ? { en: `${doctor}   finds the cause`, zh: `${doctor}   查找原因` }
+      : {
+          en: "storm-lab up --retain   keeps everything after a failure; then storm-lab doctor   finds the cause",
+          zh: "storm-lab up --retain   失败后保留现场；再用 storm-lab doctor   查找原因",
+        },
     exitCode: exitCodes.deadline,
   });
 }

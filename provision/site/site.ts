@@ -25,6 +25,8 @@ export interface Site {
   planFiles(clusterFile: string): Promise<Plan>;
   /** Carries the plan out, and waits until the cluster works. */
   applyUp(prepared: PreparedUp, options: ApplyUpOptions): Promise<void>;
+  /** Waits until a cluster that needs no change works, with all its ZooKeeper servers. Rejects with SL-UP-DEADLINE. */
+  verify(interrupted: AbortSignal): Promise<void>;
   /** Plans to remove the cluster, or only to stop it. */
   planDown(keepData: boolean): Promise<Plan>;
   applyDown(plan: Plan, options: ApplyDownOptions): Promise<void>;

@@ -1,5 +1,5 @@
 /** Finds out what is wrong with a cluster of this machine, from facts about it. This code is pure. */
-import type { ProcessRow } from "../../provision/index.ts";
+import type { ProcessRow, StaleListener } from "../../provision/index.ts";
 import { error, type Finding, warning } from "./finding.ts";
 import { checkServices } from "./storm/service-checks.ts";
 import type { ServiceFacts } from "./storm/service-facts.ts";
@@ -26,6 +26,8 @@ export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" |
   /** The error at the end of its log. Null: there is none. */
   readonly lastError: string | null;
   readonly logFile: string;
+  /** Absent: it listens only at addresses that its machine has. */
+  readonly staleListener?: StaleListener | undefined;
 }
 
 export interface WorkerExits {
@@ -76,7 +78,7 @@ function checkProcesses({ name, processes, faults, services }: ClusterFacts): Fi
   const found: Finding[] = [];
   if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
   const known = services?.supervisors?.map(({ host }) => host) ?? null;
-  for (const { id, role, state, pid, host, lastError, logFile } of processes) {
+  for (const { id, role, state, pid, host, lastError, logFile, staleListener } of processes) {
     if (state === "stopped") {
       const safe = { kind: "start", cluster: name, process: id } as const;
       found.push(
@@ -87,6 +89,9 @@ function checkProcesses({ name, processes, faults, services }: ClusterFacts): Fi
     } else if (state === "paused") {
       const safe = { kind: "resume", cluster: name, process: id } as const;
       found.push(warning("SL-DOCTOR-PAUSED", { process: id }, `process ${pid}`, on(`resume "${id}"`), safe));
+    } else if (staleListener !== undefined) {
+      const { address, port } = staleListener;
+      found.push(error("SL-DOCTOR-OLD-ADDRESS", { process: id, address }, `${address}:${port}`, on(`restart ${id}`)));
     } else if (role === "supervisor" && known !== null && !known.includes(host)) {
       found.push(error("SL-DOCTOR-SUPERVISOR", { process: id }, `process ${pid}`, on(`logs ${id}`)));
     }

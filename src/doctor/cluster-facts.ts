@@ -1,5 +1,12 @@
 /** Collects the facts about a cluster of this machine from its files, its processes, its daemons and its logs. */
-import { type ClusterLayout, networkFaults, type Place, type ProcessRow, siteOf } from "../../provision/index.ts";
+import {
+  type ClusterLayout,
+  findStaleListeners,
+  networkFaults,
+  type Place,
+  type ProcessRow,
+  siteOf,
+} from "../../provision/index.ts";
 import type { Runtime } from "../base/index.ts";
 import { Attempts } from "./attempts.ts";
 import type { ClusterFacts, ProcessFacts, WorkerExits } from "./cluster-checks.ts";
@@ -79,11 +86,13 @@ async function processFacts(
   yamls: readonly ReadYaml[],
   { id, role, state, pid, node }: ProcessRow,
 ): Promise<ProcessFacts> {
-  const logFile = daemons.find((daemon) => daemon.id === id)?.outputFile ?? "";
+  const daemon = daemons.find((one) => one.id === id);
+  const logFile = daemon?.outputFile ?? "";
+  const [staleListener] = await findStaleListeners(runtime, daemon === undefined ? [] : [daemon]);
   const log = state === "stopped" ? await tailOf(runtime, logFile) : null;
   const own = yamls.find(({ facts }) => facts.name === node)?.conf?.get("storm.local.hostname");
   const host = String(own ?? nodes.find(({ name }) => name === node)?.address);
-  return { id, role, state, pid, host, logFile, lastError: errorAtEnd(log ?? "") };
+  return { id, role, state, pid, host, logFile, lastError: errorAtEnd(log ?? ""), staleListener };
 }
 
 /** From the supervisor's own log, by topology and port. */

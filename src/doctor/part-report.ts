@@ -87,7 +87,7 @@ function fromAfar(finding: Finding): Finding {
 
 /** Each machine reports the state of its own processes. */
 function isSeenHere({ code }: Finding): boolean {
-  return !["SL-DOCTOR-STOPPED", "SL-DOCTOR-ENDED", "SL-DOCTOR-PAUSED"].includes(code);
+  return !["SL-DOCTOR-STOPPED", "SL-DOCTOR-ENDED", "SL-DOCTOR-PAUSED", "SL-DOCTOR-OLD-ADDRESS"].includes(code);
 }
 
 /** Examines the daemons as a client of this machine sees them. */

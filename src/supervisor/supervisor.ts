@@ -27,6 +27,7 @@ import {
 import { assignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
 import { checkHealth } from "./health-check.ts";
+import { JavaRoutes } from "./java-routes.ts";
 import type { JavaOfNode } from "./java-worker.ts";
 import { type SupervisorSettings, supervisorSettings } from "./settings.ts";
 import { Slot, type SlotParts } from "./slot.ts";
@@ -92,6 +93,7 @@ class SupervisorDaemon implements RunningDaemon {
   #server: ThriftServer | null = null;
   #metrics: AsyncDisposable | null = null;
   #following: Following | null = null;
+  #javaRoutes: JavaRoutes | null = null;
   #assignments: ReadonlyMap<string, Assignment> = new Map();
   #refreshing = false;
   #well = true;
@@ -144,6 +146,7 @@ class SupervisorDaemon implements RunningDaemon {
     this.#stopped = true;
     for (const timer of this.#timers) timer.cancel();
     this.#following?.stop();
+    this.#javaRoutes?.close();
     await Promise.all([...this.#slots.values()].map((slot) => slot.stop()));
     await this.#server?.close();
     await this.#metrics?.[Symbol.asyncDispose]();
@@ -170,6 +173,7 @@ class SupervisorDaemon implements RunningDaemon {
       code: this.#code,
       state: this.#state,
     });
+    this.#javaRoutes = new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher });
     const parts: SlotParts = {
       runtime: this.#runtime,
       code: this.#code,
@@ -322,6 +326,8 @@ class SupervisorDaemon implements RunningDaemon {
   #monitor(): void {
     this.#stepAll();
     if (this.#following === null) return;
+    const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
+    if (this.#java.length > 0) this.#javaRoutes?.update(workers, this.#assignments);
     const used = new Set<string>();
     for (const { wanted, worker } of this.#slots.values()) {
       if (wanted !== null) used.add(wanted.topology_id);

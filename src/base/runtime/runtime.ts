@@ -54,11 +54,20 @@ export interface Random {
 export interface Net {
   /**
    * Port 0 picks a free one. Rejects with `NetError` (`EADDRINUSE`, `EACCES`, `EADDRNOTAVAIL`).
-   * Without `host` every address of the machine, IPv4 and IPv6, is listened on.
+   * Without `host` every address of the machine, IPv4 and IPv6, is listened on. A listener whose `host` is a name follows the name when
+   * the machine gets a new address.
    */
   listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener>;
-  /** Rejects with `NetError` (`ECONNREFUSED`, `ETIMEDOUT`, `EHOSTUNREACH`, `ENOTFOUND`). Nagle is off. */
+  /**
+   * Rejects with `NetError` (`ECONNREFUSED`, `ETIMEDOUT`, `EHOSTUNREACH`, `ENOTFOUND`). Nagle is off. The socket closes with `ECONNRESET`
+   * when either machine gets a new address.
+   */
   connect(options: ConnectOptions): Promise<Socket>;
+  /**
+   * Calls `onChange` within seconds each time that `host` resolves to another address, or this machine loses the address from which it
+   * reaches `host`. It serves connections that others make, such as ZeroMQ or a child process. Absent: addresses never change.
+   */
+  readonly watchRoute?: ((host: string, onChange: (reason: string) => void) => Timer) | undefined;
 }
 
 export interface ListenOptions {

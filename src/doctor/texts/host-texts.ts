@@ -53,6 +53,20 @@ export const hostTexts = {
     ],
     ["map the name to the real address in /etc/hosts there", "在那里的 /etc/hosts 里，把名字前面改成真实的 IP 地址"],
   ),
+  "SL-DOCTOR-OLD-ADDRESS": text(
+    [
+      "{process} listens at {address}, which its machine no longer has",
+      "{process} 监听在 {address}，但它的机器已经没有这个地址",
+    ],
+    [
+      "the machine has a new address, for example from DHCP; nobody can reach the old one",
+      "这台机器换了地址（例如 DHCP 重新分配）；旧地址谁也连不上",
+    ],
+    [
+      "make sure that the machine's name leads to its new address, then restart the daemon",
+      "确认这台机器的名字指向新地址，然后重启这个守护进程",
+    ],
+  ),
   "SL-DOCTOR-HOST-FOREIGN": text(
     [
       "{name} is {address}, which is no address of that machine itself",

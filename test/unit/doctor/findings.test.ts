@@ -106,6 +106,10 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
   "SL-DOCTOR-ENDED": () =>
     onCluster({ processes: [{ ...good.supervisor, state: "stopped", lastError: "SL-RPC-LISTEN port 6628" }] }),
   "SL-DOCTOR-PAUSED": () => onCluster({ processes: [{ ...good.supervisor, state: "paused" }] }),
+  "SL-DOCTOR-OLD-ADDRESS": () =>
+    onCluster({
+      processes: [{ ...good.supervisor, staleListener: { id: "supervisor1", address: "10.0.0.2", port: 6628 } }],
+    }),
   "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
   "SL-DOCTOR-SUPERVISOR": () => onServices({ supervisors: [] }),
   "SL-DOCTOR-SUPERVISOR-ID": () =>

@@ -11,6 +11,7 @@ import { HeldSocket } from "./held-socket.ts";
 export function faultyNet(net: Net, gates: Gates, timers: Timers, nowMs: () => number): Net {
   return {
     listen: (options, onConnection) => net.listen(options, onConnection),
+    watchRoute: net.watchRoute,
     connect: async (options) => {
       const gate = gates.to(options.host, options.port);
       const startMs = nowMs();

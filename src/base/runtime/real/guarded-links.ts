@@ -5,6 +5,7 @@
 import { isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
 import type { Answer, Links, PullLink, ReplyLink } from "../runtime.ts";
 import { type LinkDoorOptions, openLinkDoor, type WayIn } from "./link-door.ts";
+import { openReroutedLink } from "./rerouted-link.ts";
 
 /** The transport bounds each part of a message to the same size: the codec's largest tuple and its frame fit twice. */
 const frameBytesMax = 512 * 1024 * 1024;
@@ -14,7 +15,7 @@ const behindAddress = `tcp://${loopbackAddress}:0`;
 
 export function guardedLinks(links: Links, options: Pick<LinkDoorOptions, "net" | "log">): Links {
   return {
-    push: (address) => links.push(address),
+    push: (address) => openReroutedLink(links, address, options.net, options.log),
     request: (address, maxBytes) => links.request(address, maxBytes),
     pull: async (address, onFrame) => {
       const host = openHost(address);

@@ -1,6 +1,7 @@
 /** Implements TCP with Node's sockets. */
 
 import net from "node:net";
+import { isLoopback, isWildcard, plainAddress } from "../addresses.ts";
 import {
   type ConnectOptions,
   type Listener,
@@ -10,12 +11,42 @@ import {
   type Socket,
   type SocketHandlers,
 } from "../runtime.ts";
+import { watchAddresses, watchRoute } from "./address-watch.ts";
 import { watchPeer } from "./left-peers.ts";
 import { noteError } from "./shortages.ts";
 
-export const realNet: Net = { listen, connect };
+export const realNet: Net = { listen, connect, watchRoute };
 
-function listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
+async function listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
+  let listener = await bind(options, onConnection);
+  const { host: name = "" } = options;
+  if (isWildcard(name) || net.isIP(name) !== 0 || isLoopback(listener.host)) return listener;
+  let isClosed = false;
+  const watch = watchAddresses(async (snapshot) => {
+    if (!(await snapshot.isRemoved(listener.host))) return;
+    for (const host of await snapshot.resolve(name)) {
+      // The name may still lead to the old address. The next check tries again.
+      const next = await bind({ ...options, host, port: listener.port }, onConnection).catch(() => null);
+      if (next === null) continue;
+      const stale = isClosed ? next : listener;
+      listener = next;
+      return stale.close();
+    }
+  });
+  return {
+    get host() {
+      return listener.host;
+    },
+    port: listener.port,
+    close: () => {
+      isClosed = true;
+      watch.cancel();
+      return listener.close();
+    },
+  };
+}
+
+function bind(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
   return new Promise((resolve, reject) => {
     const server = net.createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
       onConnection(new RealSocket(socket)),
@@ -60,7 +91,7 @@ function connect(options: ConnectOptions): Promise<Socket> {
     socket.once("connect", () => {
       clearTimeout(timer);
       socket.removeListener("error", onError);
-      resolve(new RealSocket(socket));
+      resolve(new RealSocket(socket, host));
     });
   });
 }
@@ -75,7 +106,8 @@ class RealSocket implements Socket {
   #error: NetError | undefined;
   #endWatch: (() => void) | null = null;
 
-  constructor(socket: net.Socket) {
+  /** `host` is the name that was called. An accepted socket has none. */
+  constructor(socket: net.Socket, host?: string) {
     this.#socket = socket;
     this.localAddress = socket.localAddress ?? "";
     this.localPort = socket.localPort ?? 0;
@@ -85,6 +117,7 @@ class RealSocket implements Socket {
       this.#error ??= netError(error);
     });
     socket.on("close", () => this.#onClose());
+    if (this.remoteAddress !== "" && !isLoopback(plainAddress(this.remoteAddress))) this.#closeOnNewAddress(host);
   }
 
   get bufferedBytes(): number {
@@ -126,6 +159,20 @@ class RealSocket implements Socket {
 
   destroy(): void {
     this.#socket.destroy();
+  }
+
+  /** A peer that still sends has not moved, whatever its name says now: some names lead to several machines in turn. */
+  #closeOnNewAddress(host: string | undefined): void {
+    const { localAddress, remoteAddress } = this;
+    const socket = this.#socket;
+    let bytesRead = socket.bytesRead;
+    const watch = watchAddresses(async (snapshot) => {
+      const isSilent = socket.bytesRead === bytesRead;
+      bytesRead = socket.bytesRead;
+      const reason = isSilent ? await snapshot.findChange({ localAddress, remoteAddress, host }) : null;
+      if (reason !== null) socket.destroy(new NetError("ECONNRESET", reason));
+    });
+    socket.once("close", () => watch.cancel());
   }
 
   #unwatch(): void {

@@ -84,6 +84,9 @@ export async function converge(
     return;
   }
   if (options.onlyNews === true && stepsOf(prepared.plan).length === 0) return;
+  // Daemons that run need not work, and "is up" must be true.
+  if (stepsOf(prepared.plan).every(({ action }) => action.kind === "left"))
+    await siteOf(place, prepared.layout).verify(context.interrupted);
   if (options.yes !== true) await askBeforeStops(context, prepared.plan);
   const lines = new StepLines(context);
   tellPerson(context, `${prepared.plan.summary[context.globals.language]}\n`);

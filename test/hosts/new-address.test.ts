@@ -1,0 +1,114 @@
+/** A host gets a new address while a cluster runs, as with DHCP. Its name stays. */
+import assert from "node:assert/strict";
+import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { must } from "../../src/base/index.ts";
+import { recordedWordCountJar } from "../interop/word-count-jar.ts";
+import { eventually, outputOf, repositoryRoot, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { Acked } from "../kit/recorded-word-count/acked.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import { type NamedHosts, startNamedHosts, startStormLab } from "./steering.ts";
+
+const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
+const sentencesPerSecond = 100;
+
+describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () => {
+  let lab: NamedHosts;
+  const run = (...args: string[]) => outputOf(startStormLab(lab, ...args), timeouts.largeCluster);
+  const getHost = (number: number) => must(lab.hosts[number - 1], `node${number}`);
+  const listPids = async () => (JSON.parse(await run("ps", "-o", "json")) as { pid: number }[]).map(({ pid }) => pid);
+
+  before(async () => {
+    lab = await startNamedHosts({}, "pace: classroom\n");
+    await run("up", "--yes");
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  async function waitUntilHealthy(): Promise<void> {
+    const isHealthy = async () => !(await run("status")).includes("✗") || undefined;
+    await eventually(isHealthy, timeouts.cluster, "a healthy status");
+  }
+
+  async function waitUntilNoWorkerRuns(): Promise<void> {
+    await eventually(async () => !/^ *worker/m.test(await run("ps")) || undefined, timeouts.cluster, "no workers");
+  }
+
+  it("moves its ports and connections to the new address of nimbus, and restarts nothing", async () => {
+    await run("submit", join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"));
+    await waitUntilHealthy();
+    await run("kill", "word-count", "-w", "0");
+    await waitUntilNoWorkerRuns();
+    const [pids, oldAddress] = [await listPids(), getHost(1).address];
+    getHost(1).changeAddress();
+    await waitUntilHealthy();
+    assert.match(await run("up"), /^the cluster three is up: nothing to do\n/);
+    assert.match(await run("ssh", "node1", "ss -Hltn"), new RegExp(`${getHost(1).address}:3888 `));
+    for (const node of ["node1", "node2", "node3"]) {
+      const filter = node === "node1" ? `src ${oldAddress}` : `dst ${oldAddress}:6627 or dst ${oldAddress}:2181`;
+      const listSockets = () =>
+        run("ssh", node, `ss -Htn state established state listening ${filter} | grep -v :22 || :`);
+      await eventually(
+        async () => (await listSockets()) === "" || undefined,
+        timeouts.command,
+        `no dead socket on ${node}`,
+      );
+    }
+    assert.deepEqual(await listPids(), pids);
+  });
+
+  /** `program` holds the arguments of `submit`. Its workers are on node2 and node3. */
+  async function assertAllAcked(program: readonly string[], movedHost: number): Promise<void> {
+    const folder = join(lab.shared, `records-${movedHost}`);
+    await mkdir(folder);
+    await chmod(folder, 0o777);
+    const sentences = 15 * sentencesPerSecond;
+    await run(
+      "submit",
+      ...program,
+      "--folder",
+      folder,
+      "--sentences",
+      `${sentences}`,
+      "--rate",
+      `${sentencesPerSecond}`,
+    );
+    const acked = new Acked(folder);
+    await acked.reach(sentencesPerSecond, "the first sentences to be acked");
+    getHost(movedHost).changeAddress();
+    await acked.reach(sentences, "all sentences to be acked");
+    await run("kill", "recorded-word-count", "-w", "0");
+    await waitUntilNoWorkerRuns();
+  }
+
+  it("acks every sentence when the host of a worker gets a new address", () => assertAllAcked([topology], 2));
+
+  it("acks every sentence in Java, though the worker of Storm 2.8.3 resolves a name only once", async () => {
+    await using folder = await temporaryDirectory();
+    await assertAllAcked([await recordedWordCountJar(folder.path), "RecordedWordCount"], 3);
+  });
+
+  it("is reported by the doctor while a host resolves its own name to its old address", async () => {
+    const file = join(getHost(3).disk, "..", "etc", "hosts");
+    const [outdated, oldAddress] = [await readFile(file, "utf8"), getHost(3).address];
+    getHost(3).changeAddress();
+    const current = await readFile(file, "utf8");
+    await writeFile(file, outdated);
+    await using doctor = startStormLab(lab, "doctor");
+    await doctor.assertExit(3, timeouts.largeCluster);
+    assert.ok(
+      doctor.stdout.includes(`✗ SL-DOCTOR-OLD-ADDRESS node3: zookeeper3 listens at ${oldAddress},`),
+      doctor.stdout,
+    );
+    await writeFile(file, current);
+    await waitUntilHealthy();
+  });
+
+  it("does not call a cluster up whose ZooKeeper server runs and does not serve", async () => {
+    await run("pause", "zookeeper2");
+    await using up = startStormLab(lab, "up");
+    await up.assertExit(6, timeouts.largeCluster);
+    assert.match(up.stderr, /still waits for ZooKeeper server 2 at node2:2181.+storm-lab doctor --cluster three/s);
+    assert.doesNotMatch(up.stdout, /is up/);
+  });
+});
