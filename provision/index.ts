@@ -56,6 +56,7 @@ export { openPortLines, portRanges } from "./cluster/open-ports.ts";
 export { clusterFileContent, parseClusterFile, readClusterFile } from "./cluster/read-cluster-file.ts";
 export { ownRootOf } from "./cluster/storm-yaml.ts";
 export { clusterFileText } from "./cluster/template.ts";
+export { chooseDefaultHome } from "./hosts/default-home.ts";
 export { couldMake, type MissingNames, missingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, sshEntryOf } from "./hosts/host-pool.ts";
 export { examineNodes } from "./hosts/host-site.ts";

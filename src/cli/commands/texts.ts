@@ -76,6 +76,10 @@ const texts = {
 
   // status, ps, clusters
   cluster: { en: "cluster {name}", zh: "集群 {name}" },
+  noCommonHome: {
+    en: "storm-lab knows no folder that the users of all hosts may write to. Usually only root can make {home}. Set home: in the file",
+    zh: "storm-lab 不知道哪个文件夹是各主机的用户都能写入的。{home} 通常只有 root 能创建。请修改文件里的 home:",
+  },
   processHead: { en: "process", zh: "进程" },
   nodeHead: { en: "node", zh: "节点" },
   stateHead: { en: "state", zh: "状态" },

@@ -98,8 +98,10 @@ export function flagsOf(answers: Answers, start: Answers): string[] {
   const usual = { ...answersWith(start, { target, hosts }), target: start.target, hosts: start.hosts };
   const places = target === "ssh" ? (["hosts", "home"] as const) : target === "containers" ? (["home"] as const) : [];
   const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui"] as const;
+  // Without --home, the users of the hosts would decide the folder.
+  const needsHome = target === "ssh" && start.target !== "ssh";
   const flags = (["target", "engine", ...places, ...rest] as const)
-    .filter((key) => answers[key] !== usual[key])
+    .filter((key) => answers[key] !== usual[key] || (key === "home" && needsHome))
     .flatMap((key) => [`--${key}`, String(answers[key])]);
   return answers.ending === "save" ? flags : [...flags, `--${answers.ending}`];
 }

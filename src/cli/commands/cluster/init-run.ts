@@ -2,10 +2,12 @@
 import { dirname, resolve } from "node:path";
 import {
   type ClusterSpec,
+  chooseDefaultHome,
   clusterFileOf,
   clusterJsonSchema,
   clusterNames,
   copyOf,
+  defaultSpec,
   layOut,
   type Place,
   parseClusterFile,
@@ -23,9 +25,10 @@ import {
   wizardSay,
 } from "../../../tui/wizard/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { answer, tellPerson, warn } from "../texts.ts";
+import { answer, commandSay, tellPerson, warn } from "../texts.ts";
 import { fileAt } from "./cluster-file.ts";
 import { nameMissing, nameTaken, openDraft, requireWritable } from "./init-file.ts";
+import { localUser } from "./open-hosts.ts";
 import { openPlace } from "./place.ts";
 import { requireJava } from "./preflight.ts";
 import { converge, nextCommands } from "./up-run.ts";
@@ -62,7 +65,7 @@ async function create(context: CommandContext, input: CommandInput, place: Place
   const target: Target = { draft: newDraft, file: resolve(file), isThere: false, yes: true };
   if (!mayAsk(context, input)) {
     if (names.includes(asked.name) && writes) throw nameMissing(asked.name);
-    return finish(context, place, target, asked);
+    return finish(context, place, target, await withDefaultHome(context, place, newDraft, given));
   }
   const start: Answers = { ...newDraft.start, name: freeName(names, newDraft.start.name), ending: "up" };
   const answers = await askForCluster(context, place, { draft: { ...newDraft, start }, given, isThere: false });
@@ -80,10 +83,22 @@ async function edit(context: CommandContext, input: CommandInput, place: Place, 
   const asked = answersWith(draft.start, given);
   await parseClusterFile(draft.fileOf(asked), file);
   const target: Target = { draft, file: resolve(file), isThere, yes: input.options.yes === true };
-  if (!mayAsk(context, input)) return finish(context, place, target, asked);
+  if (!mayAsk(context, input))
+    return finish(context, place, target, await withDefaultHome(context, place, draft, given));
   const fixed = isThere ? { ...given, name, target: draft.start.target, home: draft.start.home } : given;
   const answers = await askForCluster(context, place, { draft, given: fixed, isThere });
   return answers === null ? exitCodes.interrupted : finish(context, place, target, answers);
+}
+
+/** Returns the answers when nobody is asked. If the file gets its first hosts and names no home, their users decide it. */
+async function withDefaultHome(context: CommandContext, place: Place, draft: Draft, given: Partial<Answers>) {
+  const { start } = draft;
+  const answers = answersWith(start, given);
+  const isChosen = given.home !== undefined || start.home !== defaultSpec.home;
+  if (answers.target !== "ssh" || start.target === "ssh" || isChosen) return answers;
+  const home = await chooseDefaultHome(place.runtime.fs, localUser(), draft.specOf(answers).hosts);
+  if (home === null) warn(context, commandSay(context)("noCommonHome", { home: answers.home }));
+  return { ...answers, home: home ?? answers.home };
 }
 
 export interface Target {

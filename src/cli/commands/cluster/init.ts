@@ -68,8 +68,8 @@ export const initCommand: CommandSpec = {
     {
       flags: "--home <folder>",
       summary: {
-        en: "the folder for storm-lab and its clusters on each host",
-        zh: "各主机上存放 storm-lab 和集群的文件夹",
+        en: "the folder for storm-lab and its clusters on each host. Default: /home/USER/storm-lab; for root, /export/server/storm-lab",
+        zh: "各主机上存放 storm-lab 和集群的文件夹；默认是 /home/用户/storm-lab，root 则是 /export/server/storm-lab",
       },
     },
     { flags: "--name <name>", summary: { en: "what the cluster is called", zh: "集群的名字" } },
