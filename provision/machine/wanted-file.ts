@@ -17,6 +17,11 @@ export function makePrivate(runtime: Runtime, path: string): Promise<void> {
   return changeMode(runtime, "600", [path]);
 }
 
+/** Closes everything below the folder to other users, whatever the modes inside are. */
+export function makeFolderPrivate(runtime: Runtime, path: string): Promise<void> {
+  return changeMode(runtime, "700", [path]);
+}
+
 async function changeMode(runtime: Runtime, mode: string, paths: readonly string[]): Promise<void> {
   if (paths.length === 0) return;
   const child = await runtime.processes.spawn({ program: "chmod", args: [mode, ...paths] });

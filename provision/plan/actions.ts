@@ -7,7 +7,10 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { WantedFile } from "../machine/wanted-file.ts";
 
 export type Action =
-  | { readonly kind: "folder"; readonly path: string }
+  /** `isPrivate`: only its owner may enter the folder, even if the command shares its other files. */
+  | { readonly kind: "folder"; readonly path: string; readonly isPrivate?: boolean }
+  /** Older versions made a cluster's folder readable for all users. */
+  | { readonly kind: "restrict"; readonly path: string }
   /** `before`: the present content; null: nothing is there. */
   | ({ readonly kind: "file"; readonly before: string | null } & WantedFile)
   | { readonly kind: "remove"; readonly path: string; readonly what: Text }
@@ -94,6 +97,8 @@ export function describeAction(action: Action): Text {
   switch (action.kind) {
     case "folder":
       return { en: `make ${action.path}/`, zh: `建立 ${action.path}/` };
+    case "restrict":
+      return { en: `let only its owner read ${action.path}/`, zh: `只允许所有者读取 ${action.path}/` };
     case "file":
       return action.before === null
         ? { en: `write ${action.path}`, zh: `写入 ${action.path}` }

@@ -29,6 +29,8 @@ export interface Observed extends ObservedProcesses {
   readonly software: ReadonlySet<string>;
   /** The folders of nodes that are no longer wanted. */
   readonly spareNodes: readonly string[];
+  /** False: other users have rights on the cluster's folder. Absent: an older version on a host has answered, which does not look. */
+  readonly isPrivate?: boolean | undefined;
   /** The ids of daemons that stay bound to an address which their machine no longer has. Default: none. */
   readonly atOldAddress?: readonly string[] | undefined;
 }
@@ -67,9 +69,13 @@ export function planUp(
   const stopped = new Set(stops.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
   const starts = layout.daemons.filter(({ id }) => !observed.running.has(id) || stopped.has(id));
   const missing = layout.software.filter(({ home }) => !observed.software.has(home));
+  const isOpen = observed.folders.has(layout.folder) && !(observed.isPrivate ?? program === "same");
   const actions: Action[] = [
     ...missing.map((software): Action => ({ kind: "software", software })),
-    ...folders.filter((path) => !observed.folders.has(path)).map((path): Action => ({ kind: "folder", path })),
+    ...folders
+      .filter((path) => !observed.folders.has(path))
+      .map((path): Action => ({ kind: "folder", path, isPrivate: path === layout.folder })),
+    ...(isOpen ? [{ kind: "restrict" as const, path: layout.folder }] : []),
     ...stops,
     ...replaced.flatMap((daemon) => (daemon.role === "supervisor" ? forgetWorkers(observed, daemon) : [])),
     ...writes,

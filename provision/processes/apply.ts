@@ -7,7 +7,7 @@ import type { Text } from "../../src/language/index.ts";
 import { getSoftware } from "../apache/get-software.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
-import { makeExecutable, makePrivate } from "../machine/wanted-file.ts";
+import { makeExecutable, makeFolderPrivate, makePrivate } from "../machine/wanted-file.ts";
 import { type Action, describeAction, type Plan, type PlanStep } from "../plan/actions.ts";
 import { untilLaunched } from "./workers.ts";
 
@@ -59,8 +59,11 @@ async function carryOut(runtime: Runtime, action: Action, options: ApplyOptions,
       const made = await firstMissing(runtime, action.path);
       await fs.makeDirectory(action.path);
       if (made !== null) undoable(removed(`${made}/`), () => fs.remove(made));
+      if (action.isPrivate === true) await makeFolderPrivate(runtime, action.path);
       return;
     }
+    case "restrict":
+      return makeFolderPrivate(runtime, action.path);
     case "file":
       undoable(
         action.before === null ? removed(action.path) : { en: `restored ${action.path}`, zh: `已恢复 ${action.path}` },

@@ -159,7 +159,10 @@ export class LocalSite implements Site {
 }
 
 function onlyFiles({ summary, actions }: Plan): Plan {
-  return { summary, actions: actions.filter(({ kind }) => kind === "folder" || kind === "file") };
+  return {
+    summary,
+    actions: actions.filter(({ kind }) => kind === "folder" || kind === "restrict" || kind === "file"),
+  };
 }
 
 function upInterrupted(): StormLabError {

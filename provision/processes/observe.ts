@@ -9,6 +9,8 @@ import { clusterFolder, idOfFolder, seatFiles } from "../zookeeper-ensemble/layo
 import { findStaleListeners } from "./stale-listeners.ts";
 import { type WorkerProcess, workersOf } from "./workers.ts";
 
+const groupAndOthers = 0o077;
+
 export async function observe(
   runtime: Runtime,
   layout: ClusterLayout,
@@ -29,6 +31,7 @@ export async function observe(
     folders: new Set(stats.flatMap(([path, stat]) => (stat?.kind === "directory" ? [path] : []))),
     software: new Set(software),
     spareNodes: nodeNames.filter((name) => !wanted.has(name)).map((name) => `${layout.folder}/${name}`),
+    isPrivate: (((await runtime.fs.stat(layout.folder))?.mode ?? 0) & groupAndOthers) === 0,
     atOldAddress: (await findStaleListeners(runtime, ofApache)).map(({ id }) => id),
   };
 }

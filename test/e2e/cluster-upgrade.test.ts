@@ -1,5 +1,6 @@
 /** Lets another start of the program take over a running cluster node by node, and checks that no tuple is lost. */
 import assert from "node:assert/strict";
+import { chmod, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
@@ -18,12 +19,17 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
   const acked = new Acked(folder);
   await acked.reach(200, "the first sentences to be acked");
   const before = await lab.processes();
+  // Older versions made the folder with this mode.
+  const clusterFolder = (JSON.parse(await lab.run(["up", "-o", "json"])) as { folder: string }).folder;
+  await chmod(clusterFolder, 0o755);
 
   const plan = await lab.run(["upgrade", "--dry-run"]);
   assert.match(plan, /^upgrade the cluster classroom, node by node\n/);
   assert.equal(plan.match(/wait until a majority/g)?.length, 3, plan);
   const text = await lab.run(["upgrade", "--yes"]);
   assert.match(text, /✓ stop worker node2:\d+ \(process \d+\): this version of storm-lab replaces it/);
+
+  assert.equal((await stat(clusterFolder)).mode & 0o777, 0o700);
 
   const after = await lab.processes();
   const old = new Set(before.map(({ pid }) => pid));

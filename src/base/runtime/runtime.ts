@@ -223,6 +223,8 @@ export interface FileStat {
    * one.
    */
   readonly inode: string;
+  /** The permission bits, such as 0o755. Absent where there are none: on Windows, and in the simulated world. */
+  readonly mode?: number;
 }
 
 export interface FileHandle {

@@ -175,3 +175,16 @@ describe("the plan of down", () => {
     assert.deepEqual(planDown("classroom", folder, nothing, true).actions, []);
   });
 });
+
+describe("the plan for what an older version has left", () => {
+  it("closes a folder that others can read, and restarts nothing for it", () => {
+    const { lines } = up(defaultSpec, { ...everything(defaultSpec), isPrivate: false });
+    assert.deepEqual(lines.slice(0, -1), [`let only its owner read ${folder}/`]);
+  });
+
+  it("closes the folder of a host whose older program does not report its mode", () => {
+    const { layout, files, folders } = wanted(defaultSpec);
+    const [first] = planUp(layout, files, folders, everything(defaultSpec), "other").actions;
+    assert.deepEqual(first, { kind: "restrict", path: folder });
+  });
+});

@@ -128,7 +128,8 @@ async function stat(path: string): Promise<FileStat | null> {
     const found = await call<fs.BigIntStats>(path, (done) => fs.stat(path, { bigint: true }, done));
     const kind = found.isFile() ? "file" : found.isDirectory() ? "directory" : "other";
     const modifiedMs = Number(found.mtimeNs) / 1e6;
-    return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino) };
+    const mode = process.platform === "win32" ? {} : { mode: Number(found.mode) & 0o777 };
+    return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...mode };
   } catch (error) {
     if (error instanceof FsError && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
     throw error;
