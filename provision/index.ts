@@ -68,6 +68,7 @@ export { portProblem } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
 export { pathWithStormLab } from "./machine/own-command.ts";
 export { runTool } from "./machine/tool.ts";
+export { adoptCluster } from "./operations/adopt.ts";
 export { busyPort } from "./operations/busy-ports.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";

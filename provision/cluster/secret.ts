@@ -14,10 +14,14 @@ const payloadKey = "storm.zookeeper.auth.payload";
  */
 export function withSecret(layout: ClusterLayout, clientYaml: string | null, random: Random): ClusterLayout {
   const own = layout.spec.storm[payloadKey];
-  const known = /^storm\.zookeeper\.auth\.payload: "([^"\\]+)"$/m.exec(clientYaml ?? "")?.[1];
   const made = () => `storm:${Buffer.from(random.bytes(secretBytes)).toString("hex")}`;
-  const secret = typeof own === "string" ? own : (known ?? made());
+  const secret = typeof own === "string" ? own : (readSecret(clientYaml) ?? made());
   return { ...layout, secret, ensemble: { ...layout.ensemble, superDigest: digestId(secret) } };
+}
+
+/** Returns the `user:password` in a storm.yaml that `up` has written. Null: it has none. */
+export function readSecret(yaml: string | null): string | null {
+  return /^storm\.zookeeper\.auth\.payload: "([^"\\]+)"$/m.exec(yaml ?? "")?.[1] ?? null;
 }
 
 /**

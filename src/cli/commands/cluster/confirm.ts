@@ -63,7 +63,7 @@ export function notAgreed(
   });
 }
 
-/** The error when nobody can be asked. `actions` are the things that would be deleted. */
+/** The error when nobody can be asked. `actions` are the things that would be stopped or deleted. */
 export function needsYes(actions: readonly Text[]): StormLabError {
   return new StormLabError({
     code: "SL-CONFIRM",
@@ -71,7 +71,7 @@ export function needsYes(actions: readonly Text[]): StormLabError {
       en: `nothing was changed: without a terminal, storm-lab cannot ask whether to ${actions.map(({ en }) => en).join(", ")}`,
       zh: `没有做任何改动：这里没有终端可以询问是否${actions.map(({ zh }) => zh).join("，")}`,
     },
-    why: { en: "storm-lab removes things only when you agree", zh: "没有 --yes 时，不经询问不会删除任何东西" },
+    why: { en: "storm-lab does this only when you agree", zh: "只有你同意，storm-lab 才会这样做" },
     hint: { en: "add --yes to the same command", zh: "在同一条命令后加上 --yes" },
     exitCode: exitCodes.usage,
   });

@@ -3,7 +3,7 @@ import type { Place, Plan } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { answer, commandSay } from "../texts.ts";
 import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
-import { clusterOption, dryRunOption, meantCluster, openPlace, yesOption } from "./place.ts";
+import { clusterOption, dryRunOption, fileOption, meantCluster, openPlace, yesOption } from "./place.ts";
 
 export const downCommand: CommandSpec = {
   name: "down",
@@ -19,6 +19,7 @@ export const downCommand: CommandSpec = {
   },
   options: [
     clusterOption,
+    fileOption,
     { flags: "--all", summary: { en: "every cluster of this machine", zh: "本机的所有集群" } },
     {
       flags: "--keep-data",
@@ -43,7 +44,8 @@ export const downCommand: CommandSpec = {
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
   const { clusterNames } = await import("../../../../provision/index.ts");
   const place = openPlace(context, "down");
-  const names = input.options.all === true ? await clusterNames(place) : [await meantCluster(place, input)];
+  const names =
+    input.options.all === true ? await clusterNames(place) : [await meantCluster(place, input, input.options.file)];
   for (const name of names) await takeDown(context, input.options, place, name);
 }
 
@@ -59,6 +61,7 @@ async function takeDown(context: CommandContext, options: CommandInput["options"
   await provision.requireCluster(place, name);
   const keepData = options.keepData === true;
   await provision.withClusterLock(place, name, async () => {
+    await (await import("./adopt.ts")).adoptBeforeDown(place, name);
     const site = await provision.siteToRemove(place, name);
     const plan = await site.planDown(keepData);
     if (options.dryRun === true) return showPlan(context, plan);

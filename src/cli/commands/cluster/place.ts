@@ -15,6 +15,14 @@ export const clusterOption: OptionSpec = {
   completes: "cluster",
 };
 
+export const fileOption: OptionSpec = {
+  flags: "-f, --file <file>",
+  summary: {
+    en: "the cluster file. It is enough for a cluster on hosts that another machine has made",
+    zh: "集群文件；即使主机上的集群是别的机器创建的，有这个文件就够了",
+  },
+};
+
 export const yesOption: OptionSpec = { flags: "-y, --yes", summary: { en: "do not ask", zh: "不再询问" } };
 export const dryRunOption: OptionSpec = {
   flags: "--dry-run",
@@ -112,14 +120,28 @@ export function openPlace(context: CommandContext, name: string, options: PlaceO
   return placeOf(context, runtime, options);
 }
 
-/** Decides which cluster a command is for: the one that is named, else the only one there is. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH. */
-export async function meantCluster(place: Place, input: Pick<CommandInput, "options">): Promise<string> {
-  return namedCluster(input) ?? (await import("../../../../provision/index.ts")).onlyCluster(place);
+/**
+ * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is. A cluster that this
+ * machine does not know is looked for on the hosts of its cluster.yaml. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
+ */
+export async function meantCluster(
+  place: Place,
+  input: Pick<CommandInput, "options">,
+  file?: unknown,
+): Promise<string> {
+  const named = namedCluster(input);
+  const { adoptFromFile } = await import("./adopt.ts");
+  const adopted = await adoptFromFile(place, named, file === undefined ? null : String(file));
+  return named ?? adopted ?? (await import("../../../../provision/index.ts")).onlyCluster(place);
 }
 
 /** Loads the cluster that `meantCluster` chooses. */
-export async function meantLayout(place: Place, input: Pick<CommandInput, "options">): Promise<ClusterLayout> {
-  return (await import("../../../../provision/index.ts")).loadCluster(place, await meantCluster(place, input));
+export async function meantLayout(
+  place: Place,
+  input: Pick<CommandInput, "options">,
+  file?: unknown,
+): Promise<ClusterLayout> {
+  return (await import("../../../../provision/index.ts")).loadCluster(place, await meantCluster(place, input, file));
 }
 
 /** Adds the cluster's name to each command in `text`, unless it is the only cluster. */

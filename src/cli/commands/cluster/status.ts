@@ -4,7 +4,7 @@ import { exitCodes, shellWord, visibleText } from "../../../base/index.ts";
 import { table } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { commandSay, markOf, tableText } from "../texts.ts";
-import { clusterOption, meantLayout, openPlace } from "./place.ts";
+import { clusterOption, fileOption, meantLayout, openPlace } from "./place.ts";
 
 export const statusCommand: CommandSpec = {
   name: "status",
@@ -21,6 +21,7 @@ export const statusCommand: CommandSpec = {
   },
   options: [
     clusterOption,
+    fileOption,
     { flags: "--exit-code", summary: { en: "exit with code 4 if something is wrong", zh: "有问题时退出码为 4" } },
   ],
   run,
@@ -32,7 +33,7 @@ const shownPercent = 50;
 async function run(context: CommandContext, input: CommandInput): Promise<number> {
   const { clusterStatus } = await import("../../../../provision/index.ts");
   const place = openPlace(context, "status", { onlyLooks: true });
-  const layout = await meantLayout(place, input);
+  const layout = await meantLayout(place, input, input.options.file);
   const status = await clusterStatus(place, layout);
   if (context.globals.output !== "text")
     context.stdout.write(

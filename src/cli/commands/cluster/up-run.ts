@@ -30,6 +30,7 @@ import type { CommandContext, CommandInput } from "../../command.ts";
 import { isOnPath } from "../../shell.ts";
 import { badOption } from "../option-values.ts";
 import { answer, commandSay, tellPerson } from "../texts.ts";
+import { adoptBeforeUp } from "./adopt.ts";
 import { fileAt, fileToChange, runningFile, withSource } from "./cluster-file.ts";
 import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
 import { hintFor, namedCluster, openPlace } from "./place.ts";
@@ -52,7 +53,13 @@ export function useDefaultScheduler(context: CommandContext, place: Place, name:
   const edited = ({ text }: ClusterFile) => editClusterFile(text, schedulerKey, defaultScheduler);
   return withClusterLock(place, name, async () => {
     const [running, own] = [await runningFile(place, name), await fileToChange(place, name)];
-    await converge(context, place, name, { ...running, text: edited(running) }, { args: {}, options: {}, rest: [] });
+    await converge(
+      context,
+      place,
+      name,
+      { ...running, text: edited(running) },
+      { args: {}, options: { mayRestart: true }, rest: [] },
+    );
     if (own.source !== null) await writeFile(own.source, edited(own));
   });
 }
@@ -70,10 +77,11 @@ export async function converge(
   context: CommandContext,
   place: Place,
   name: string,
-  file: ClusterFile,
+  wanted: ClusterFile,
   { options }: CommandInput,
 ): Promise<void> {
   const startedMs = place.runtime.clock.monotonicMs();
+  const file = await adoptBeforeUp(context, place, name, wanted);
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
   const planned = await prepareUp(place, { ...spec, name }, copyOf(file), options.upgrade === true);
   const prepared = { ...planned, plan: await withSource(planned.plan, file) };
@@ -87,7 +95,8 @@ export async function converge(
   // Daemons that run need not work, and "is up" must be true.
   if (stepsOf(prepared.plan).every(({ action }) => action.kind === "left"))
     await siteOf(place, prepared.layout).verify(context.interrupted);
-  if (options.yes !== true) await askBeforeStops(context, prepared.plan);
+  if (options.yes !== true)
+    await askBeforeStops(context, prepared.plan, spec.target === "ssh" && options.mayRestart !== true);
   const lines = new StepLines(context);
   tellPerson(context, `${prepared.plan.summary[context.globals.language]}\n`);
   await siteOf(place, prepared.layout)
@@ -114,11 +123,12 @@ function tellInterrupted({ interrupted, globals, stderr }: CommandContext, error
   stderr.write(`${textIn(globals.language, what)}\n${textIn(globals.language, hint)}\n`);
 }
 
-/** Without a terminal, nobody can be asked. Processes are then restarted without a question, but deleting something needs `--yes`. */
-async function askBeforeStops(context: CommandContext, plan: Plan): Promise<void> {
+/** Without a terminal, nobody can be asked. Deleting something then needs `--yes`. So does a restart, if others may use the cluster. */
+async function askBeforeStops(context: CommandContext, plan: Plan, isShared: boolean): Promise<void> {
   const { all, forGood } = endingsOf(plan);
   if (!canAsk(context)) {
-    if (forGood.length > 0) throw needsYes(forGood.map(({ text }) => text));
+    const refused = isShared ? all : forGood;
+    if (refused.length > 0) throw needsYes(refused.map(({ text }) => text));
     return;
   }
   if (all.length === 0) return;

@@ -1,0 +1,45 @@
+/** Reads from a host which node of a cluster it is. It needs only `sh`, so any version of storm-lab may have written the files. */
+import { readJson } from "../../src/base/index.ts";
+import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
+import { nodePartFile } from "../cluster/files.ts";
+import { type ClusterLayout, clientYamlOf } from "../cluster/layout.ts";
+import { logFolderOf } from "../cluster/storm-yaml.ts";
+import type { Host } from "../site/host.ts";
+
+export interface HostState {
+  /** The number of the host's node, from 1. */
+  readonly nodeNumber: number;
+  /** The cluster.yaml of the last `up` that has reached the host. */
+  readonly clusterFile: string;
+  /** The storm.yaml for clients. It holds the cluster's password. */
+  readonly clientYaml: string;
+  /** The engine whose data the node holds. */
+  readonly engine: Engine;
+}
+
+/** Prints the files $2 …, each followed by a NUL, and then the folders of Apache Storm that exist. `$1` is the cluster's folder. */
+const script = `folder=$1; shift
+for file; do cat "$file" || exit 1; printf '\\0'; done
+ls -d "$folder"/${logFolderOf("node*")} 2>/dev/null || :`;
+
+/** Returns null if the host has no complete node of the cluster. Rejects with the host's error if the connection is lost. */
+export async function readHostState(host: Host, { home, name }: ClusterSpec): Promise<HostState | null> {
+  const folder = `${home}/clusters/${name}`;
+  const files = [nodePartFile(folder), `${folder}/cluster.yaml`, clientYamlOf(folder)];
+  const { code, stdout } = await host.run(["sh", "-c", script, "sh", folder, ...files]);
+  if (code !== 0) return null;
+  const [part = "", clusterFile = "", clientYaml = "", apacheFolders = ""] = stdout.split("\0");
+  const nodeNumber = parseNodeNumber(part);
+  const engine = apacheFolders === "" ? "storm-lab" : "apache-storm";
+  return nodeNumber === null ? null : { nodeNumber, clusterFile, clientYaml, engine };
+}
+
+/** Returns null for a damaged file, which `up` writes anew. */
+function parseNodeNumber(part: string): number | null {
+  try {
+    const digits = /^node([1-9]\d*)$/.exec((readJson(part) as ClusterLayout).nodes[0]?.name ?? "")?.[1];
+    return digits === undefined ? null : Number(digits);
+  } catch {
+    return null;
+  }
+}

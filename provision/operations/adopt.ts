@@ -1,0 +1,111 @@
+/**
+ * Learns a cluster from its hosts. They are the truth: another machine may have made or changed the cluster, and this one may have lost its
+ * folder. Nothing on a host is changed here.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { isStormLabError, textOf } from "../../src/base/index.ts";
+import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
+import { editClusterFile } from "../cluster/edit-cluster-file.ts";
+import { type ClusterFile, copyOf, readCopy } from "../cluster/file-copy.ts";
+import { nodeCount } from "../cluster/layout.ts";
+import { parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { readSecret, withSecret } from "../cluster/secret.ts";
+import { formerSpecs, rememberSpecs } from "../hosts/cluster-parts.ts";
+import { type HostState, readHostState } from "../hosts/read-host-state.ts";
+import { planOwnFiles } from "../hosts/up.ts";
+import { applyPlan } from "../processes/apply.ts";
+import { clusterFileOf, layoutOf, type Place } from "../site/place.ts";
+import { engineThere } from "./refuse-move.ts";
+
+export interface AdoptOptions {
+  /** The file that `spec` comes from. */
+  readonly source: ClusterFile["source"];
+  /** True: one host that has the cluster is enough. False: every host must answer. */
+  readonly allowsLostHosts: boolean;
+}
+
+interface Member extends HostState {
+  /** The host's entry in this machine's file. */
+  readonly entry: SshHostSpec;
+}
+
+/**
+ * Records the cluster that the hosts of `spec` have, with its password, in this machine's folder. A cluster.yaml that is there already
+ * stays. The caller holds the cluster's lock.
+ *
+ * Returns the hosts of `spec` in the order of their nodes if `spec` has them in another order, and otherwise null. Rejects with the error of
+ * a host that cannot be reached.
+ */
+export async function adoptCluster(
+  place: Place,
+  spec: ClusterSpec,
+  { source, allowsLostHosts }: AdoptOptions,
+): Promise<readonly SshHostSpec[] | null> {
+  if (spec.target !== "ssh") return null;
+  const former = await formerSpecs(place, spec.name);
+  const [last, knownEngine] = [former.at(-1), await engineThere(place, spec.name)];
+  // The cluster of this name is somewhere else, and `refuseMove` will say so.
+  if (knownEngine !== null && (last?.target !== "ssh" || last.home !== spec.home)) return null;
+  const members = await findMembers(place, spec, allowsLostHosts);
+  const [first] = members;
+  if (first === undefined) return null;
+  const { text } = readCopy(first.clusterFile);
+  const written = await parseClusterFile(text, `${first.entry.host}:${spec.home}/clusters/${spec.name}/cluster.yaml`);
+  const hosts = matchHosts(written, spec, members);
+  // The hosts differ while a migration is half done.
+  const engine = members.every((one) => one.engine === first.engine) ? first.engine : (knownEngine ?? written.engine);
+  const running = { ...written, name: spec.name, hosts, engine };
+  const ownText = isDeepStrictEqual(hosts, written.hosts) ? text : editClusterFile(text, ["hosts"], hosts);
+  await writeClientFiles(place, running, copyOf({ text: ownText, source }), first.clientYaml);
+  await rememberSpecs(place, spec.name, [...former.filter((one) => !hasSameHosts(one, running)), running]);
+  const used = hosts.slice(0, nodeCount(running));
+  const isShuffled = members.some(({ entry, nodeNumber }) => spec.hosts[nodeNumber - 1] !== entry);
+  if (!isShuffled || !used.every((host) => spec.hosts.includes(host))) return null;
+  return [...used, ...spec.hosts.filter((host) => !used.includes(host))];
+}
+
+/** Returns the hosts that have a node of the cluster, in the order of their nodes. */
+async function findMembers(place: Place, spec: ClusterSpec, allowsLostHosts: boolean): Promise<Member[]> {
+  // A login makes the home folder, and a command that only looks for the cluster must leave nothing behind.
+  const isKnown = (await place.runtime.fs.stat(clusterFileOf(place, spec.name))) !== null;
+  const login = allowsLostHosts && !isKnown ? { ...spec, home: "/" } : spec;
+  const outcomes = await Promise.allSettled(
+    spec.hosts.slice(0, nodeCount(spec)).map(async (entry, index): Promise<Member[]> => {
+      const state = await readHostState(await place.hosts.hostOf(login, index + 1), spec);
+      return state === null ? [] : [{ ...state, entry }];
+    }),
+  );
+  const members = outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? outcome.value : []));
+  for (const outcome of outcomes) {
+    if (outcome.status === "fulfilled") continue;
+    if (!allowsLostHosts || members.length === 0 || !isStormLabError(outcome.reason)) throw outcome.reason;
+  }
+  return members.sort((a, b) => a.nodeNumber - b.nodeNumber);
+}
+
+/** Returns the running cluster's hosts as this machine's file has them, since each machine has its own users and keys. */
+function matchHosts(running: ClusterSpec, own: ClusterSpec, members: readonly Member[]): SshHostSpec[] {
+  return running.hosts.map(
+    (theirs, index) =>
+      members.find(({ nodeNumber }) => nodeNumber === index + 1)?.entry ??
+      own.hosts.find(({ host, port }) => host === theirs.host && port === theirs.port) ??
+      theirs,
+  );
+}
+
+function hasSameHosts(one: ClusterSpec, other: ClusterSpec): boolean {
+  const list = (spec: ClusterSpec) => spec.hosts.slice(0, nodeCount(spec)).map(({ host, port }) => `${host}:${port}`);
+  return isDeepStrictEqual(list(one), list(other));
+}
+
+/** Writes all files if this machine has none. Otherwise it writes only the storm.yaml for clients, if that has another password. */
+async function writeClientFiles(place: Place, running: ClusterSpec, clusterFile: string, hostYaml: string) {
+  const { runtime } = place;
+  const layout = withSecret(await layoutOf(place, running), hostYaml, runtime.random);
+  const isKnown = (await runtime.fs.stat(clusterFileOf(place, running.name))) !== null;
+  const secrets = [hostYaml, await textOf(runtime.fs, layout.clientYaml)].map(readSecret);
+  if (isKnown && (secrets[0] === null || secrets[0] === secrets[1])) return;
+  const plan = await planOwnFiles(place, layout, clusterFile);
+  const actions = plan.actions.filter((one) => !isKnown || one.kind !== "file" || one.path === layout.clientYaml);
+  await applyPlan(runtime, { ...plan, actions });
+}
