@@ -67,8 +67,15 @@ export class LocalSite implements Site {
         started.push(one);
         return one;
       },
-      verify: () => verifyCluster(runtime, layout, started, checkpoint),
+      verify: () => verifyCluster(runtime, layout, { started, checkpoint }),
     });
+  }
+
+  verify(interrupted: AbortSignal): Promise<void> {
+    const checkpoint = () => {
+      if (interrupted.aborted) throw upInterrupted();
+    };
+    return verifyCluster(this.#place.runtime, this.#layout, { checkpoint, isUnchanged: true });
   }
 
   async planDown(keepData: boolean): Promise<Plan> {
@@ -152,7 +159,10 @@ export class LocalSite implements Site {
 }
 
 function onlyFiles({ summary, actions }: Plan): Plan {
-  return { summary, actions: actions.filter(({ kind }) => kind === "folder" || kind === "file") };
+  return {
+    summary,
+    actions: actions.filter(({ kind }) => kind === "folder" || kind === "restrict" || kind === "file"),
+  };
 }
 
 function upInterrupted(): StormLabError {
