@@ -1,14 +1,6 @@
 /** The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for itself and its workers. */
 
-import {
-  exitCodes,
-  listenHost,
-  messageOf,
-  RunningClock,
-  type Runtime,
-  StormLabError,
-  type Timer,
-} from "../base/index.ts";
+import { listenHost, messageOf, RunningClock, type Runtime, type StormLabError, type Timer } from "../base/index.ts";
 import { NimbusClient } from "../client/index.ts";
 import { memoryPlace, type StormConf } from "../conf/index.ts";
 import { servePages } from "../http/index.ts";
@@ -21,7 +13,6 @@ import {
   javaVersionKey,
   type KeptNode,
   LocalState,
-  newUuid,
   openClusterState,
   problemKey,
   stormVersion,
@@ -29,7 +20,6 @@ import {
 import {
   type Assignment,
   LSSupervisorAssignments,
-  LSSupervisorId,
   NotAliveException,
   type SupervisorInfo,
   Supervisor as SupervisorService,
@@ -42,6 +32,7 @@ import { NodeHealth } from "./node-health.ts";
 import { type SupervisorSettings, supervisorSettings } from "./settings.ts";
 import { Slot, type SlotParts } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
+import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
 import { WorkerBeats } from "./worker-beats.ts";
 import { WorkerFiles } from "./worker-files.ts";
 import { WorkerLauncher } from "./worker-launcher.ts";
@@ -65,8 +56,7 @@ export interface RunningDaemon {
   stop(): Promise<void>;
 }
 
-/** Storm's keys in LocalState. */
-const idKey = "supervisor-id";
+/** Storm's key in LocalState. */
 const assignmentsKey = "local-assignments";
 const healthCheckMs = 30_000;
 const diskProbeMs = 5000;
@@ -136,7 +126,7 @@ class SupervisorDaemon implements RunningDaemon {
 
   async start(): Promise<void> {
     const { runtime } = this.#options;
-    this.#id = await this.#ownId();
+    this.#id = await loadSupervisorId(runtime, this.#localState, this.#settings);
     runtime.log.info(`Starting supervisor with id ${this.#id} at host ${this.#settings.host}.`);
     await this.#code.open();
     await this.#openSlots();
@@ -167,14 +157,6 @@ class SupervisorDaemon implements RunningDaemon {
     await this.#nimbus.close();
     await this.#beats.close();
     await this.#state.close();
-  }
-
-  async #ownId(): Promise<string> {
-    const saved = await this.#localState.get(idKey, LSSupervisorId);
-    if (saved !== null) return saved.supervisor_id;
-    const id = `${newUuid(this.#runtime.random)}-${this.#settings.host}`;
-    await this.#localState.put(idKey, LSSupervisorId, { supervisor_id: id });
-    return id;
   }
 
   /** Opens the slots, and takes over the workers that still run from the previous process. */
@@ -287,7 +269,7 @@ class SupervisorDaemon implements RunningDaemon {
         await new Promise<void>((resolve) => this.#timers.push(timers.after(retryMs, resolve)));
       }
     }
-    await this.#requireOwnId();
+    await requireUniqueId(this.#state, this.#id, this.#settings);
     if (this.#stopped) return;
     this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#info());
     this.#following = follow(this.#runtime, {
@@ -295,20 +277,6 @@ class SupervisorDaemon implements RunningDaemon {
       pollMs: this.#settings.monitorMs,
       read: (watch) => this.#readAssignments(watch),
       onValue: (assignments) => this.#assigned(assignments),
-    });
-  }
-
-  /** A copied local folder gives two supervisors the same id. Each would then take the other's work. */
-  async #requireOwnId(): Promise<void> {
-    const other = await this.#state.supervisorInfo(this.#id);
-    const { host, thriftPort } = this.#settings;
-    if (other === null || (other.hostname === host && other.server_port === thriftPort)) return;
-    throw new StormLabError({
-      code: "SL-SUPERVISOR-ID",
-      what: `this supervisor has the same id, ${this.#id}, as the supervisor at ${other.hostname}:${other.server_port}`,
-      why: `the id is kept in ${this.#settings.localDir}, which was copied from that supervisor or is shared with it`,
-      hint: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
-      exitCode: exitCodes.conflict,
     });
   }
 
