@@ -20,6 +20,7 @@ import {
   type ConfLike,
   type StormTopology,
   toConf,
+  topologyDefaults,
   validateConf,
   validateTopologyName,
 } from "../../topology/index.ts";
@@ -143,5 +144,6 @@ async function submit(doing: Submitting, submission: Submission, packed: PackedC
 /** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */
 function topologyKeys(overrides: readonly string[]): Conf {
   const entries = Object.entries(parseOverrides(overrides));
-  return Object.fromEntries(entries.filter(([key]) => key.startsWith("topology.") || !Object.hasOwn(knownKeys, key)));
+  const isOfTopology = (key: string) => key.startsWith("topology.") || Object.hasOwn(topologyDefaults, key);
+  return Object.fromEntries(entries.filter(([key]) => isOfTopology(key) || !Object.hasOwn(knownKeys, key)));
 }
