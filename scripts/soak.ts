@@ -120,6 +120,13 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "every step",
     env: { STORM_LAB_EVERY_STEP: "1" },
   },
+  "second-day": {
+    what: "a stateful and a Java word count on three hosts: stop-all and start-all, reboots, new addresses, full disks, pauses",
+    kind: "hosts",
+    tests: "hosts/second-day",
+    measure: "seeds 1 to 3, pauses of 180 seconds",
+    env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
+  },
   "hosts-outages": {
     what: "a tracked word count on three hosts: a cable out, a host switched off and on, another version",
     kind: "hosts",

@@ -54,7 +54,10 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
 
   it("stops and starts all that up has started", async () => {
     await stormLab("up", "--yes");
-    assert.match((await script("stop-all.sh")).stdout, /^node1:\nnimbus1 stopped\nnode3:\nsupervisor2 stopped\n[\s\S]*^zookeeper1 stopped\n$/m);
+    assert.match(
+      (await script("stop-all.sh")).stdout,
+      /^node1:\nnimbus1 stopped\nnode3:\nsupervisor2 stopped\n[\s\S]*^zookeeper1 stopped\n$/m,
+    );
     assert.deepEqual(
       await states(),
       ids.map((id) => `${id} stopped`),

@@ -1,0 +1,114 @@
+/** A topology whose state or input lies on one host's disk. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import type { ProcessRow } from "../../provision/index.ts";
+import { must } from "../../src/base/index.ts";
+import { eventually, outputOf, timeouts } from "../kit/index.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
+import { hostsHome, type NamedHosts, startNamedHosts, startStormLab } from "./steering.ts";
+
+describe("a topology with files on one of three hosts", { skip: hostsSkipped }, () => {
+  let lab: NamedHosts;
+  let file: CountedFile;
+  let args: string[];
+  const run = (...words: string[]) => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
+  const findHost = (node: string) =>
+    must(
+      lab.hosts.find(({ name }) => name === node),
+      node,
+    );
+  const waitForStatus = (pattern: RegExp) =>
+    eventually(async () => pattern.test(await run("status")) || undefined, timeouts.cluster, `status with ${pattern}`);
+
+  async function listWorkerNodes(): Promise<string[]> {
+    const rows: ProcessRow[] = JSON.parse(await run("ps", "-o", "json"));
+    return [...new Set(rows.flatMap(({ role, node }) => (role === "worker" ? [node] : [])))];
+  }
+
+  async function countMore(): Promise<void> {
+    file.forgetTotals();
+    file.append(50);
+    await eventually(async () => file.compare().missing === 0 || undefined, timeouts.cluster, "true totals");
+  }
+
+  async function kill(name: string): Promise<void> {
+    await run("kill", name, "-w", "0");
+    await eventually(async () => (await listWorkerNodes()).length === 0 || undefined, timeouts.cluster, "no workers");
+  }
+
+  before(async () => {
+    lab = await startNamedHosts({}, "pace: classroom\n");
+    await run("up", "--yes");
+    const [input, totals] = [join(lab.shared, "input.txt"), join(lab.shared, "totals")];
+    file = new CountedFile(input, totals);
+    args = [statefulTopology, input, totals];
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  let dataHost = "";
+
+  it("gathers its workers on the host of its SQLite state, without an error", async () => {
+    file.append(50);
+    await run("submit", ...args);
+    await countMore();
+    const nodes = await listWorkerNodes();
+    assert.equal(nodes.length, 1);
+    dataHost = nodes[0] ?? "";
+    const status = await run("status");
+    assert.match(status, new RegExp(`Fully Scheduled on ${dataHost} \\(storm-lab.topology.host\\)`));
+    assert.doesNotMatch(status, /✗/);
+  });
+
+  it("waits for that host, says so, and goes on with its totals, also after a new submit", async () => {
+    await kill("stateful");
+    await findHost(dataHost).powerOff();
+    await run("submit", ...args);
+    await waitForStatus(new RegExp(`✗ stateful: it has no worker .*host is ${dataHost}, and no supervisor runs there`));
+    await findHost(dataHost).powerOn();
+    await run("up", "--yes");
+    await countMore();
+  });
+
+  it("stops when its file vanishes, and reports a host that the user has chosen instead", async () => {
+    await run("ssh", dataHost, `rm ${hostsHome}/state/stateful.db*`);
+    await run("rebalance", "stateful", "-w", "0", "-n", "1");
+    await waitForStatus(/✗ stateful: .*the state's file \S+stateful.db is gone/);
+    await kill("stateful");
+    const other = dataHost === "node2" ? "node3" : "node2";
+    await run("submit", "-c", `storm-lab.topology.host=${other}`, ...args);
+    await waitForStatus(new RegExp(`was last used on ${dataHost}; the task now uses what it finds on ${other}`));
+    await kill("stateful");
+  });
+
+  it("returns to the host whose file its FileSpout has read, and reads no line twice", async () => {
+    const totals = join(lab.shared, "other-totals");
+    file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);
+    const submit = (...conf: string[]) =>
+      run(
+        "submit",
+        "-c",
+        "topology.state.provider=memory",
+        "-c",
+        "topology.workers=1",
+        ...conf,
+        statefulTopology,
+        "/opt/input.txt",
+        totals,
+      );
+    file.append(50);
+    await submit("-c", "storm-lab.topology.host=node3");
+    await countMore();
+    await run("kill", "stateful", "-w", "3");
+    await eventually(async () => (await listWorkerNodes()).length === 0 || undefined, timeouts.cluster, "no workers");
+    await run("stop", "supervisor2");
+    await submit();
+    await waitForStatus(/host is node3, and no supervisor runs there/);
+    await run("start", "supervisor2");
+    // The state in memory begins anew, so it must hold exactly the new lines.
+    file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);
+    await countMore();
+    assert.equal(file.compare().surplus, 0);
+  });
+});

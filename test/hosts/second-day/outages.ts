@@ -1,0 +1,108 @@
+/** What happens to three virtual machines on their second day. Each outage ends with what their owner would do. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import type { ProcessRow } from "../../../provision/index.ts";
+import { pause, realRuntime } from "../../../src/base/index.ts";
+import { eventually, outputOf, timeouts } from "../../kit/index.ts";
+import { startAtHome } from "../at-home.ts";
+import type { SshHostMachine } from "../ssh-hosts.ts";
+import { hostsHome, type NamedHosts, startStormLab } from "../steering.ts";
+
+/** Gives each host a small disk for storm-lab's folder, which keeps its files when the host is switched off. */
+export const smallDisks = {
+  setUp: `sed -i /^RekeyLimit/d /run/sshd_config
+[ -e /opt/disk ] || { truncate -s 700M /opt/disk && mkfs.ext4 -q -m 0 -E root_owner=4711:4711 /opt/disk; }
+mkdir -p ${hostsHome} && flock /opt/disk true && mount -o loop /opt/disk ${hostsHome}`,
+};
+
+export const outageNames = ["stop-all and start-all", "a reboot", "a new address", "a full disk", "a pause"] as const;
+export type OutageName = (typeof outageNames)[number];
+
+export class Outages {
+  readonly #lab: NamedHosts;
+  readonly #pauseMs: number;
+  readonly #timers = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" }).timers;
+
+  constructor(lab: NamedHosts, pauseMs: number) {
+    this.#lab = lab;
+    this.#pauseMs = pauseMs;
+  }
+
+  run(...args: string[]): Promise<string> {
+    return outputOf(startStormLab(this.#lab, ...args), timeouts.largeCluster);
+  }
+
+  /** Returns what the caller must check once tuples flow again. */
+  async cause(name: OutageName, host: SshHostMachine): Promise<() => Promise<void>> {
+    const before = await this.#listWorkers();
+    const assertSame = (read: (row: ProcessRow) => string) => async () =>
+      assert.deepEqual((await this.#listWorkers()).map(read).sort(), before.map(read).sort(), `workers after ${name}`);
+    switch (name) {
+      case "stop-all and start-all":
+        for (const script of ["stop-all.sh", "start-all.sh"]) await this.#runScript(script);
+        return assertSame(({ id, topology }) => `${id} ${topology}`);
+      case "a pause":
+        await this.#pauseAll();
+        return assertSame(({ id, pid }) => `${id} ${pid}`);
+      case "a reboot":
+        await host.powerOff();
+        await host.powerOn();
+        await this.run("up", "--yes");
+        break;
+      case "a new address":
+        host.changeAddress();
+        break;
+      case "a full disk":
+        await this.#fillDisk(host);
+        break;
+    }
+    return async () => {};
+  }
+
+  async #listProcesses(): Promise<ProcessRow[]> {
+    return JSON.parse(await this.run("ps", "-o", "json"));
+  }
+
+  async #listWorkers(): Promise<ProcessRow[]> {
+    return (await this.#listProcesses()).filter(({ role }) => role === "worker");
+  }
+
+  #runScript(name: string): Promise<string> {
+    const { localHome } = this.#lab;
+    const path = join(localHome, ".storm-lab", "clusters", "three", name);
+    return outputOf(startAtHome(localHome, [path]), timeouts.largeCluster);
+  }
+
+  #ssh(node: string, command: string): Promise<string> {
+    return outputOf(startAtHome(this.#lab.localHome, ["ssh", `student@${node}`, command]), timeouts.command);
+  }
+
+  /** All processes stop and go on together, as when a laptop sleeps. */
+  async #pauseAll(): Promise<void> {
+    const byNode = Map.groupBy(await this.#listProcesses(), ({ node }) => node);
+    const signal = (name: string) =>
+      Promise.all(
+        [...byNode].map(([node, rows]) => this.#ssh(node, `kill -${name} ${rows.map(({ pid }) => pid).join(" ")}`)),
+      );
+    await signal("STOP");
+    await pause(this.#timers, this.#pauseMs);
+    await signal("CONT");
+  }
+
+  async #fillDisk({ name }: SshHostMachine): Promise<void> {
+    const hasSupervisor = (await this.#listProcesses()).some(
+      ({ node, role }) => node === name && role === "supervisor",
+    );
+    const filler = `${hostsHome}/filler`;
+    // Daemons remove files, and so free some blocks.
+    const fill = `fallocate -l $(($(df -B1 --output=avail ${hostsHome} | tail -1) * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
+    const expected = hasSupervisor ? `✗ the supervisor on ${name} offers no slots: the disk is full` : "✗";
+    const isReported = async () => {
+      await this.#ssh(name, `{ ${fill}; } 2>/dev/null; :`);
+      return (await this.run("status")).includes(expected) || undefined;
+    };
+    await eventually(isReported, timeouts.cluster, `status to report the full disk of ${name}`);
+    await this.#ssh(name, `rm ${filler}*`);
+    await this.run("up", "--yes");
+  }
+}
