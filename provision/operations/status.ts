@@ -4,6 +4,7 @@ import { schedulerFailed, schedulerFaultIn } from "../../src/conf/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import {
   type ClusterSummary,
+  findFailingSpouts,
   type HeldBack,
   heldBack,
   type ThreadOfWorker,
@@ -17,7 +18,6 @@ import { silentDaemons } from "../processes/silent-daemons.ts";
 import type { Place } from "../site/place.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { roleOf } from "../zookeeper-ensemble/servers.ts";
-import { findFailingSpouts } from "./failing-spouts.ts";
 import { siteOf } from "./site-of.ts";
 
 export interface ClusterStatus {

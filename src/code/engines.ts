@@ -113,6 +113,15 @@ export const features = {
     name: { en: "stateful bolts, saved in SQLite or Redis", zh: "带状态的 bolt，状态保存在 SQLite 或 Redis" },
     onApacheStorm: "yes",
   },
+  sqliteOnHosts: {
+    name: { en: "a SQLite state on several hosts", zh: "多台主机上的 SQLite 状态" },
+    onApacheStorm: "less",
+    why: {
+      en: "a task that moves to another host finds an empty or an old file there; use Redis",
+      zh: "task 换到另一台主机后，用到的是空的或过时的文件；请使用 Redis",
+    },
+    word: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
+  },
   ticks: { name: { en: "tick tuples", zh: "tick tuple" }, onApacheStorm: "yes" },
   hooks: { name: { en: "hooks of a task", zh: "task 的 hook" }, onApacheStorm: "yes" },
   errors: { name: { en: "reportError", zh: "reportError" }, onApacheStorm: "yes" },

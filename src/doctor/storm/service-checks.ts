@@ -26,6 +26,9 @@ export function checkServices(facts: ServiceFacts, reach: Reach): Finding[] {
       return warning("SL-DOCTOR-ZNODE", { what }, path, on(reach, command));
     }),
     ...checkLeader(facts, reach),
+    ...(supervisors ?? []).flatMap(({ host, problem }) =>
+      problem === undefined ? [] : [error("SL-DOCTOR-NO-SLOTS", { host, problem }, host)],
+    ),
     ...silent.map(({ place, key }) => error("SL-DOCTOR-DRPC", { place, key }, place, starting(reach, "drpc"))),
     ...unfetched
       .filter(({ seconds }) => seconds >= unfetchedMinSecs)

@@ -22,7 +22,14 @@ export interface ServiceFacts {
   readonly leader: LeaderFacts | null;
   readonly seeds: string;
   /** Null: the leader does not answer. */
-  readonly supervisors: readonly { readonly host: string; readonly slots: number; readonly usedSlots: number }[] | null;
+  readonly supervisors:
+    | readonly {
+        readonly host: string;
+        readonly slots: number;
+        readonly usedSlots: number;
+        readonly problem?: string | undefined;
+      }[]
+    | null;
   readonly topologies: readonly TopologyFacts[];
   /** Ports of DRPC servers on which nobody listens. */
   readonly silent: readonly { readonly place: string; readonly key: string }[];
@@ -152,10 +159,11 @@ async function clusterOf(
 ): Promise<Pick<NimbusFacts, "supervisors" | "topologies">> {
   const { supervisors, topologies } = await calls.getClusterInfo();
   return {
-    supervisors: supervisors.map(({ host, num_workers: slots, num_used_workers: usedSlots }) => ({
+    supervisors: supervisors.map(({ host, num_workers: slots, num_used_workers: usedSlots, problem }) => ({
       host,
       slots,
       usedSlots,
+      problem,
     })),
     topologies: await Promise.all(topologies.map((one) => topologyFacts(runtime, calls, one))),
   };

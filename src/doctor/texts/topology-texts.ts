@@ -13,6 +13,17 @@ export const topologyTexts = {
     ],
     ["storm-lab scale supervisor=+1, or kill a topology", "storm-lab scale supervisor=+1，或终止一个 topology"],
   ),
+  "SL-DOCTOR-NO-SLOTS": text(
+    ["the supervisor on {host} offers no slots: {problem}", "{host} 上的 supervisor 不提供 slot：{problem}"],
+    [
+      "a worker cannot run on a node whose disk takes no writes, or whose health check fails",
+      "节点的磁盘无法写入，或健康检查没有通过，worker 就无法在上面运行",
+    ],
+    [
+      "make space on that disk, or mend what the check reports; the supervisor then offers its slots again",
+      "在那块磁盘上腾出空间，或解决健康检查报告的问题；之后 supervisor 会重新提供 slot",
+    ],
+  ),
   "SL-DOCTOR-WORKER-LOOP": text(
     [
       "workers on {slot} ended {count} times within ten minutes: {error}",

@@ -1,5 +1,6 @@
 /** Finds spouts through which nothing flows, although their workers live. This code is pure. */
-import type { ExecutorStats, TopologyInfo } from "../../src/wire/thrift/index.ts";
+import type { ExecutorStats } from "./storm/executor-stats.ts";
+import type { TopologyInfo } from "./storm/topology-info.ts";
 
 /** A replay after one lost worker is acked within this time. */
 const failingSecsMin = 4;

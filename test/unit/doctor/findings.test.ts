@@ -112,6 +112,10 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
     }),
   "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
   "SL-DOCTOR-SUPERVISOR": () => onServices({ supervisors: [] }),
+  "SL-DOCTOR-NO-SLOTS": () =>
+    onServices({
+      supervisors: [{ host: "127.0.0.2", slots: 0, usedSlots: 0, problem: "the disk is full: /storm-local" }],
+    }),
   "SL-DOCTOR-SUPERVISOR-ID": () =>
     onCluster({ yamls: [yaml("node2"), yaml("node3", { supervisorId: "id-of-node2" })] }),
   "SL-DOCTOR-STORM-YAML": () =>

@@ -29,6 +29,16 @@ describe("the rules of the blacklist", () => {
 });
 
 describe("the blacklist", () => {
+  it("releases the only host that a topology may use, although other hosts have free slots", () => {
+    const [gone, all] = [cluster(s1, s3), cluster(s1, s2, s3)];
+    const wanting = (closedNodes: ReadonlySet<string>) => ({
+      ...all,
+      topologies: [topology("t", 1, [1], { closedNodes })],
+    });
+    const isAvoided = (last: ClusterSnapshot) => rounds(storm, [all, gone, gone, gone, last]).end.avoided.has("s2");
+    assert.deepEqual([wanting(new Set(["s1"])), wanting(new Set(["s1", "s3"]))].map(isAvoided), [true, false]);
+  });
+
   it("avoids a supervisor that was missing in three rounds of the last ones, for as long as told", () => {
     const gone = cluster(s1, s3);
     const all = cluster(s1, s2, s3);
