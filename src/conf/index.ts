@@ -26,6 +26,7 @@ export {
   type PlaceOf,
   StormConf,
 } from "./storm-conf.ts";
+export { belongsToTopology } from "./topology-key.ts";
 export {
   editYaml,
   parseYaml,

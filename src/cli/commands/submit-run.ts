@@ -14,13 +14,12 @@ import {
   submissionVariable,
   topologyToThrift,
 } from "../../code/index.ts";
-import { knownKeys, parseOverrides } from "../../conf/index.ts";
+import { belongsToTopology, parseOverrides } from "../../conf/index.ts";
 import {
   type Conf,
   type ConfLike,
   type StormTopology,
   toConf,
-  topologyDefaults,
   validateConf,
   validateTopologyName,
 } from "../../topology/index.ts";
@@ -144,6 +143,5 @@ async function submit(doing: Submitting, submission: Submission, packed: PackedC
 /** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */
 function topologyKeys(overrides: readonly string[]): Conf {
   const entries = Object.entries(parseOverrides(overrides));
-  const isOfTopology = (key: string) => key.startsWith("topology.") || Object.hasOwn(topologyDefaults, key);
-  return Object.fromEntries(entries.filter(([key]) => isOfTopology(key) || !Object.hasOwn(knownKeys, key)));
+  return Object.fromEntries(entries.filter(([key]) => belongsToTopology(key)));
 }

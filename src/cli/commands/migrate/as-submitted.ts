@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { carried } from "../../../code/index.ts";
-import { knownKeys } from "../../../conf/index.ts";
+import { belongsToTopology } from "../../../conf/index.ts";
 import type { Conf } from "../../../topology/index.ts";
 import type { ComponentCommon, StormBase, StormTopology } from "../../../wire/thrift/index.ts";
 
@@ -27,8 +27,7 @@ type Running = Pick<StormBase, "num_workers" | "component_executors" | "owner">;
 /** `kept` is the topology's conf in nimbus, and `cluster` is nimbus' own conf. */
 export function confAsSubmitted(kept: Conf, cluster: Conf, { num_workers, component_executors, owner }: Running): Conf {
   const own = Object.entries(kept).filter(([key, value]) => {
-    const isTopologys = key.startsWith("topology.") || !Object.hasOwn(knownKeys, key);
-    return isTopologys && !nimbusWrites.has(key) && !isDeepStrictEqual(value ?? null, cluster[key] ?? null);
+    return belongsToTopology(key) && !nimbusWrites.has(key) && !isDeepStrictEqual(value ?? null, cluster[key] ?? null);
   });
   const conf: Record<string, unknown> = { ...Object.fromEntries(own), "topology.workers": num_workers };
   const ackerCount = component_executors?.get(ackers);

@@ -1,0 +1,8 @@
+/** Separates the keys of a topology from those that only say where the cluster is. */
+import { topologyDefaults } from "../topology/index.ts";
+import { knownKeys } from "./known-keys.ts";
+
+/** True for Storm's topology keys, for storm-lab's own ones such as `storm-lab.worker.threads`, and for the user's keys. */
+export function belongsToTopology(key: string): boolean {
+  return key.startsWith("topology.") || Object.hasOwn(topologyDefaults, key) || !Object.hasOwn(knownKeys, key);
+}
