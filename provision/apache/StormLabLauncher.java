@@ -17,6 +17,7 @@ public final class StormLabLauncher implements Runnable {
     private static volatile boolean exiting;
 
     public static void main(String[] args) {
+        if (System.getProperty("storm-lab.stop.file") != null) ignoreInterrupt();
         Thread watcher = new Thread(new StormLabLauncher(), "storm-lab-launcher");
         watcher.setDaemon(true);
         watcher.start();
@@ -32,6 +33,18 @@ public final class StormLabLauncher implements Runnable {
             }
             exiting = true;
             System.exit(1);
+        }
+    }
+
+    /** Ctrl-C reaches storm-lab, too, which then writes the stop file. Without this, Java would end before any cleanup(). */
+    private static void ignoreInterrupt() {
+        try {
+            Class<?> signal = Class.forName("sun.misc.Signal");
+            Class<?> handler = Class.forName("sun.misc.SignalHandler");
+            Object interrupt = signal.getConstructor(String.class).newInstance("INT");
+            signal.getMethod("handle", signal, handler).invoke(null, interrupt, handler.getField("SIG_IGN").get(null));
+        } catch (ReflectiveOperationException unsupported) {
+            // This Java ends at Ctrl-C, as any program does.
         }
     }
 

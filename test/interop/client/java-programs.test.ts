@@ -35,6 +35,16 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.doesNotMatch(output, /storm-lab submit/);
   });
 
+  it("prints in cleanup() after Ctrl-C, which reaches Java, too", async () => {
+    await using local = lab.start(["local", "app.jar", "Student", "endless"]);
+    await local.line(/all letters came/, timeouts.cluster);
+    process.kill(Number(/pid (\d+)/.exec(local.stdout)?.[1]), "SIGINT");
+    local.signal("SIGINT");
+    await local.exit(timeouts.command);
+    assert.match(local.stdout, /^counted \{a=2, b=2\}$/m);
+    assert.doesNotMatch(local.stderr, /SL-/);
+  });
+
   it("ends a local run when main throws after it has made a LocalCluster", async () => {
     const errors = await lab.run(["local", "app.jar", "Student", "misspelt"], refused);
     assert.match(errors, /SL-JAR-FAILED Student of app\.jar threw \w*InvalidTopologyException: .*leters/);

@@ -26,6 +26,11 @@ class Student {
             case "unreadable": StormSubmitter.submitTopology("unreadable", new Config(), build("letters", true)); break;
             case "own-cluster": new LocalCluster().submitTopology("letters", new Config(), build("letters", false)); break;
             case "misspelt": new LocalCluster().submitTopology("letters", new Config(), build("leters", false)); break;
+            case "endless":
+                StormSubmitter.submitTopology("letters", new Config(), build("letters", false));
+                System.out.println("pid " + ProcessHandle.current().pid());
+                Thread.sleep(Long.MAX_VALUE);
+                break;
             case "thread":
                 // Such a thread keeps Java alive, like those of a LocalCluster.
                 new Thread(() -> org.apache.storm.utils.Utils.sleep(Long.MAX_VALUE)).start();
@@ -74,6 +79,7 @@ class LetterCount extends BaseBasicBolt {
     @Override
     public void execute(Tuple tuple, BasicOutputCollector collector) {
         counts.merge(tuple.getString(0), 1, Integer::sum);
+        if (counts.getOrDefault("a", 0) == 2) System.out.println("all letters came");
     }
 
     @Override
