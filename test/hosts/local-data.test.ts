@@ -33,8 +33,8 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await eventually(async () => file.compare().missing === 0 || undefined, timeouts.cluster, "true totals");
   }
 
-  async function kill(name: string): Promise<void> {
-    await run("kill", name, "-w", "0");
+  async function kill(name: string, waitSecs = 0): Promise<void> {
+    await run("kill", name, "-w", `${waitSecs}`);
     await eventually(async () => (await listWorkerNodes()).length === 0 || undefined, timeouts.cluster, "no workers");
   }
 
@@ -85,23 +85,13 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
   it("returns to the host whose file its FileSpout has read, and reads no line twice", async () => {
     const totals = join(lab.shared, "other-totals");
     file = new CountedFile(join(findHost("node3").disk, "opt", "input.txt"), totals);
+    const options = ["--name", "reader", "-c", "topology.state.provider=memory", "-c", "topology.workers=1"];
     const submit = (...conf: string[]) =>
-      run(
-        "submit",
-        "-c",
-        "topology.state.provider=memory",
-        "-c",
-        "topology.workers=1",
-        ...conf,
-        statefulTopology,
-        "/opt/input.txt",
-        totals,
-      );
+      run("submit", ...options, ...conf, statefulTopology, "/opt/input.txt", totals);
     file.append(50);
     await submit("-c", "storm-lab.topology.host=node3");
     await countMore();
-    await run("kill", "stateful", "-w", "3");
-    await eventually(async () => (await listWorkerNodes()).length === 0 || undefined, timeouts.cluster, "no workers");
+    await kill("reader", 3);
     await run("stop", "supervisor2");
     await submit();
     await waitForStatus(/host is node3, and no supervisor runs there/);
