@@ -31,7 +31,7 @@ export interface Observed extends ObservedProcesses {
   readonly spareNodes: readonly string[];
   /** False: other users have rights on the cluster's folder. Absent: an older version on a host has answered, which does not look. */
   readonly isPrivate?: boolean | undefined;
-  /** The ids of daemons that stay bound to an address which their machine no longer has. Default: none. */
+  /** The ids of daemons that stay bound to an old address of their machine. Default: none. */
   readonly atOldAddress?: readonly string[] | undefined;
 }
 

@@ -1,5 +1,5 @@
 /** Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files. */
-import { namesIn, type Runtime, textOf } from "../../src/base/index.ts";
+import { isLoopback, namesIn, type Runtime, textOf } from "../../src/base/index.ts";
 import { isThere } from "../apache/get-software.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
@@ -24,7 +24,6 @@ export async function observe(
   );
   const nodeNames = await existingNodes(runtime, layout.folder);
   const wanted = new Set(layout.nodes.map(({ name }) => name));
-  const ofApache = layout.daemons.filter(({ args }) => args.includes("--apache"));
   return {
     ...(await observeProcesses(runtime, layout.folder)),
     files: new Map(texts),
@@ -32,8 +31,15 @@ export async function observe(
     software: new Set(software),
     spareNodes: nodeNames.filter((name) => !wanted.has(name)).map((name) => `${layout.folder}/${name}`),
     isPrivate: (((await runtime.fs.stat(layout.folder))?.mode ?? 0) & groupAndOthers) === 0,
-    atOldAddress: (await findStaleListeners(runtime, ofApache)).map(({ id }) => id),
+    atOldAddress: await findStuckDaemons(runtime, layout),
   };
+}
+
+/** Leaves out daemons that move to the new address by themselves: those of storm-lab do, unless they listen on loopback. */
+async function findStuckDaemons(runtime: Runtime, { daemons }: ClusterLayout): Promise<string[]> {
+  const isApache = (id: string) => daemons.some((daemon) => daemon.id === id && daemon.args.includes("--apache"));
+  const stale = await findStaleListeners(runtime, daemons);
+  return stale.filter(({ id, address }) => isApache(id) || isLoopback(address)).map(({ id }) => id);
 }
 
 /** Returns what runs from this folder, whatever the cluster's file says now. */

@@ -1,8 +1,8 @@
 /**
- * Finds daemons that listen at an address which their machine no longer has. Those of storm-lab move to the new address by themselves;
- * Apache ZooKeeper never does. Only Linux can be asked. Source: proc_net_tcp(5).
+ * Finds daemons that listen at an old address: one that their machine no longer has, or a loopback address to which its name led before
+ * somebody corrected /etc/hosts. Only Linux can be asked. Source: proc_net_tcp(5).
  */
-import { isLoopback, type Runtime, textOf } from "../../src/base/index.ts";
+import { isLoopback, loopbackAddress, type Runtime, textOf } from "../../src/base/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
 import { portProblem } from "../machine/launch-daemon.ts";
 
@@ -24,9 +24,20 @@ export async function findStaleListeners(runtime: Runtime, daemons: readonly Dae
   const stale = new Map<string, StaleListener>();
   for (const [, hexAddress = "", hexPort = ""] of tables.join("\n").matchAll(listenerLine)) {
     const [address, port] = [Buffer.from(hexAddress, "hex").reverse().join("."), Number.parseInt(hexPort, 16)];
-    const id = exposed.find(({ ports }) => ports.some((planned) => planned.port === port))?.id;
-    if (id === undefined || address === "0.0.0.0") continue;
-    if ((await portProblem(runtime, address, 0))?.code === "EADDRNOTAVAIL") stale.set(id, { id, address, port });
+    const daemon = exposed.find(({ ports }) => ports.some((planned) => planned.port === port));
+    if (daemon !== undefined && (await isStale(runtime, daemon, address)))
+      stale.set(daemon.id, { id: daemon.id, address, port });
   }
   return [...stale.values()];
+}
+
+async function isStale(runtime: Runtime, { role, ports: [first] }: Daemon, address: string): Promise<boolean> {
+  if (!isLoopback(address)) return (await portProblem(runtime, address, 0))?.code === "EADDRNOTAVAIL";
+  // The user may have chosen this address, with a key such as ui.host.
+  if (first === undefined || (address === loopbackAddress && role !== "zookeeper")) return false;
+  const listener = await runtime.net
+    .listen({ host: first.host, port: 0 }, (socket) => socket.destroy())
+    .catch(() => null);
+  await listener?.close();
+  return listener !== null && !isLoopback(listener.host);
 }

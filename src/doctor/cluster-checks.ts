@@ -26,7 +26,7 @@ export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" |
   /** The error at the end of its log. Null: there is none. */
   readonly lastError: string | null;
   readonly logFile: string;
-  /** Absent: it listens only at addresses that its machine has. */
+  /** Absent: it listens at no old address. */
   readonly staleListener?: StaleListener | undefined;
 }
 

@@ -55,12 +55,12 @@ export const hostTexts = {
   ),
   "SL-DOCTOR-OLD-ADDRESS": text(
     [
-      "{process} listens at {address}, which its machine no longer has",
-      "{process} 监听在 {address}，但它的机器已经没有这个地址",
+      "{process} listens at {address}, an old address of its machine",
+      "{process} 监听在 {address}，这是它的机器的旧地址",
     ],
     [
-      "the machine has a new address, for example from DHCP; nobody can reach the old one",
-      "这台机器换了地址（例如 DHCP 重新分配）；旧地址谁也连不上",
+      "the machine has a new address, from DHCP or in /etc/hosts; other machines cannot reach the old one",
+      "这台机器换了地址（DHCP 重新分配，或改了 /etc/hosts）；别的机器连不上旧地址",
     ],
     [
       "make sure that the machine's name leads to its new address, then restart the daemon",

@@ -3,6 +3,7 @@
  * doctor decides what would make `up` fail.
  */
 import {
+  type ClusterLayout,
   type ClusterSpec,
   javaFactsHere,
   type Place,
@@ -10,7 +11,7 @@ import {
   siteOf,
   stepsOf,
 } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError, shellWord } from "../../../base/index.ts";
+import { exitCodes, isStormLabError, StormLabError, shellWord } from "../../../base/index.ts";
 import { checkConf, forOwnEngine } from "../../../conf/index.ts";
 import type { ToldFinding } from "../../../doctor/index.ts";
 import type { Language, Text } from "../../../language/index.ts";
@@ -49,6 +50,30 @@ export async function requireFitHosts(
     stdout.write(`${stdout.style("yellow", globals.ascii ? "!" : "⚠")} ${code} ${what}\n`);
   }
 }
+
+/**
+ * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that resolves its own name to
+ * 127.0.1.1. Otherwise throws `error`.
+ */
+export async function throwWithCause(
+  place: Place,
+  layout: ClusterLayout,
+  file: string,
+  error: unknown,
+): Promise<never> {
+  if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
+  const { examineHosts, tellFinding } = await import("../../../doctor/index.ts");
+  const [first, ...others] = (await examineHosts(place, layout)).findings.filter(({ code }) => networkCodes.has(code));
+  throw first === undefined ? error : unfit((language) => tellFinding(first, language), others.length, file);
+}
+
+/** The findings that keep running daemons from finding each other. */
+const networkCodes = new Set([
+  "SL-DOCTOR-HOST-UNKNOWN",
+  "SL-DOCTOR-HOST-LOOPBACK",
+  "SL-DOCTOR-HOST-FOREIGN",
+  "SL-DOCTOR-HOST-AWAY",
+]);
 
 /** A daemon refuses a key only when it starts, and by then the old one has been stopped. Throws SL-CONF-REFUSED and SL-CONF-VALUE. */
 export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): void {

@@ -34,7 +34,7 @@ import { adoptBeforeUp } from "./adopt.ts";
 import { fileAt, fileToChange, runningFile, withSource } from "./cluster-file.ts";
 import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
 import { hintFor, namedCluster, openPlace } from "./place.ts";
-import { requireFitHosts } from "./preflight.ts";
+import { requireFitHosts, throwWithCause } from "./preflight.ts";
 import { StepLines, showPlan } from "./steps.ts";
 
 const schedulerKey = ["storm", "storm.scheduler"];
@@ -85,7 +85,8 @@ export async function converge(
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
   const planned = await prepareUp(place, { ...spec, name }, copyOf(file), options.upgrade === true);
   const prepared = { ...planned, plan: await withSource(planned.plan, file) };
-  await requireFitHosts(context, place, prepared, String(options.file ?? "cluster.yaml"));
+  const fileName = String(options.file ?? "cluster.yaml");
+  await requireFitHosts(context, place, prepared, fileName);
   if (options.dryRun === true) {
     showPlan(context, prepared.plan);
     tellOpenPorts(context, prepared.layout);
@@ -94,7 +95,9 @@ export async function converge(
   if (options.onlyNews === true && stepsOf(prepared.plan).length === 0) return;
   // Daemons that run need not work, and "is up" must be true.
   if (stepsOf(prepared.plan).every(({ action }) => action.kind === "left"))
-    await siteOf(place, prepared.layout).verify(context.interrupted);
+    await siteOf(place, prepared.layout)
+      .verify(context.interrupted)
+      .catch((error: unknown) => throwWithCause(place, prepared.layout, fileName, error));
   if (options.yes !== true)
     await askBeforeStops(context, prepared.plan, spec.target === "ssh" && options.mayRestart !== true);
   const lines = new StepLines(context);
@@ -109,7 +112,7 @@ export async function converge(
     .finally(() => lines.flush())
     .catch((error: unknown) => {
       tellInterrupted(context, error);
-      throw error;
+      return throwWithCause(place, prepared.layout, fileName, error);
     });
   if (prepared.layout.spec.engine === "apache-storm")
     await (await import("./old-beats.ts")).forgetOldBeats(context, place, prepared.layout);

@@ -1,0 +1,21 @@
+/** Apache ZooKeeper 3.9.7 binds its election port once, and stays there when its host gets a new address. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { must } from "../../../src/base/index.ts";
+import { startNamedHosts, startStormLab } from "../../hosts/steering.ts";
+import { outputOf, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { quickHosts } from "./engine.ts";
+
+test("up restarts the Apache ZooKeeper of a host with a new address", { skip: interopSkipped }, async () => {
+  await using lab = await startNamedHosts(quickHosts, 'zookeeper: apache\napache: { zookeeper: "3.9.7" }\n');
+  const run = (...args: string[]) => outputOf(startStormLab(lab, ...args), timeouts.job);
+  await run("up", "--yes");
+  must(lab.hosts[1], "node2").changeAddress();
+  await using doctor = startStormLab(lab, "doctor");
+  await doctor.assertExit(3, timeouts.largeCluster);
+  assert.match(doctor.stdout, /✗ SL-DOCTOR-OLD-ADDRESS node2: zookeeper2 /);
+  const stops = (await run("up", "--yes")).match(/node\d: stop \w+/g);
+  assert.deepEqual([...(stops ?? [])], ["node2: stop zookeeper2"]);
+  assert.match(await run("up"), /nothing to do\n/);
+});
