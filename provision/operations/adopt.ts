@@ -33,8 +33,8 @@ interface Member extends HostState {
  * Records the cluster that the hosts of `spec` have, with its password, in this machine's folder. A cluster.yaml that is there already
  * stays. The caller holds the cluster's lock.
  *
- * Returns the hosts of `spec` in the order of their nodes if `spec` has them in another order, and otherwise null. Rejects with the error of
- * a host that cannot be reached.
+ * Returns the hosts of `spec` in the order of their nodes if `spec` has them in another order, and otherwise null. Rejects with the error
+ * of a host that cannot be reached.
  */
 export async function adoptCluster(
   place: Place,

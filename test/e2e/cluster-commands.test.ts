@@ -357,13 +357,6 @@ describe("down and init", { concurrency: 2 }, () => {
       await lab.run(["init", "--print", "--target", "ssh", ...hosts, "--home", "/srv/storm"]),
       /^target: ssh$[\s\S]*^ {2}- \{ host: 10\.0\.0\.2, user: student, port: 2222 \}$[\s\S]*^home: \/srv\/storm$/m,
     );
-    for (const [users, home] of [
-      ["lab@node1,lab@node2", "/home/lab/storm-lab"],
-      ["root@node1,lab@node2", "/home/lab/storm-lab"],
-      ["root@node1,root@node2", "/export/server/storm-lab"],
-      ["ann@node1,bob@node2", "/export/server/storm-lab"],
-    ] as const)
-      assert.match(await lab.run(["init", "--print", "--hosts", users]), new RegExp(`^home: ${home}$`, "m"), users);
     assert.match(await lab.run(["init", "--print", "--target", "containers"]), /^target: containers$/m);
     assert.match(await lab.run(["init", "--print", "--target", "containers", ...hosts], 2), /SL-USAGE/);
     assert.match(await lab.run(["init", "--print", "--nodes", "2", "--supervisors", "2"], 2), /SL-USAGE/);

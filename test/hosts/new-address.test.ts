@@ -1,4 +1,4 @@
-/** A host gets a new address while a cluster runs, as with DHCP. Its name stays. */
+/** A host gets a new address while a cluster runs, as with DHCP. The name stays. */
 import assert from "node:assert/strict";
 import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -57,7 +57,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     assert.deepEqual(await listPids(), pids);
   });
 
-  /** `program` holds the arguments of `submit`. Its workers are on node2 and node3. */
+  /** `program` holds the arguments of `submit`. The workers are on node2 and node3. */
   async function assertAllAcked(program: readonly string[], movedHost: number): Promise<void> {
     const folder = join(lab.shared, `records-${movedHost}`);
     await mkdir(folder);

@@ -7,7 +7,6 @@ import { execFileSync } from "node:child_process";
 import { chownSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
-import { must } from "../../src/base/index.ts";
 import { type RunningProcess, repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
 
@@ -37,7 +36,7 @@ export interface SshHostMachine {
   /** Resolves when somebody can log in. */
   powerOn(): Promise<void>;
   /**
-   * Gives the machine an address that none has had, as DHCP does, also while it is off. Its name stays. The /etc/hosts of all hosts follow,
+   * Gives the machine an address that none has had, as DHCP does, also while it is off. The name stays. The /etc/hosts of all hosts follow,
    * and so does the one of this machine in `startNamedHosts`.
    */
   changeAddress(): void;
@@ -90,10 +89,8 @@ export async function startSshHosts(
     const net = freeNetwork();
     const numbers = Array.from({ length: count }, (_, index) => index + 1);
     const names = knowEachOther ? numbers.map((number) => `${net}.${number} node${number}\n`).join("") : "";
-    const addresses = new Map(numbers.map((number) => [number, `${net}.${number}`]));
-    const getAddress = (number: number) => must(addresses.get(number), `the address of node${number}`);
     const hostsFiles = [join(localHome, "hosts"), ...numbers.map((number) => folder.join(`node${number}/etc/hosts`))];
-    let leases = count;
+    const { getAddress, changeAddress } = leaseAddresses(net, count, hostsFiles);
     const wall = startSwitch(net);
     running.push(wall);
     await wall.line(/^ready$/, timeouts.process);
@@ -132,12 +129,7 @@ export async function startSshHosts(
         powerOn: async () => {
           machines.set(number, await boot(number));
         },
-        changeAddress: () => {
-          assert.ok(++leases < ownHostNumber, "the network has no unused address left");
-          const [before, after] = [getAddress(number), `${net}.${leases}`];
-          addresses.set(number, after);
-          moveAddress(machines.get(number)?.pid, hostsFiles, before, after);
-        },
+        changeAddress: () => changeAddress(number, machines.get(number)?.pid),
       })),
       [Symbol.asyncDispose]: end,
     };
@@ -205,6 +197,19 @@ function connectHost(address: string, number: number, host: number, wall: number
   inside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
   inside(wall, `ip link set port${number} master switch up`);
   inside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up`);
+}
+
+/** Host N begins with the address that ends in N. */
+function leaseAddresses(net: string, count: number, hostsFiles: readonly string[]) {
+  const changed = new Map<number, string>();
+  let leases = count;
+  const getAddress = (number: number): string => changed.get(number) ?? `${net}.${number}`;
+  const changeAddress = (number: number, pid: number | undefined): void => {
+    assert.ok(++leases < ownHostNumber, "the network has no unused address left");
+    moveAddress(pid, hostsFiles, getAddress(number), `${net}.${leases}`);
+    changed.set(number, `${net}.${leases}`);
+  };
+  return { getAddress, changeAddress };
 }
 
 /** `pid` is absent for a machine that is off. The files are changed in place, because they are mounted. */

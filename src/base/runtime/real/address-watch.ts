@@ -24,7 +24,7 @@ const checkIntervalMs = 5000;
 const discardPort = 9;
 
 /** The addresses at one moment. Each name is resolved once. */
-export class AddressSnapshot {
+class AddressSnapshot {
   readonly #resolved = new Map<string, Promise<string[]>>();
   #own: ReadonlySet<string> | null = null;
 

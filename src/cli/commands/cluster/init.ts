@@ -68,8 +68,8 @@ export const initCommand: CommandSpec = {
     {
       flags: "--home <folder>",
       summary: {
-        en: "the folder for storm-lab and its clusters on each host. Default: /home/USER/storm-lab; for root, /export/server/storm-lab",
-        zh: "各主机上存放 storm-lab 和集群的文件夹；默认是 /home/用户/storm-lab，root 则是 /export/server/storm-lab",
+        en: "the folder for storm-lab and its clusters on each host. Default: in the user's home folder; for root, in /export/server",
+        zh: "各主机上存放 storm-lab 和集群的文件夹；默认在用户的主目录下，root 则在 /export/server 下",
       },
     },
     { flags: "--name <name>", summary: { en: "what the cluster is called", zh: "集群的名字" } },

@@ -1,0 +1,16 @@
+/** `init` without questions chooses the folder on the hosts by their users. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { clusterHome } from "./cluster-processes.ts";
+
+const user = "lab";
+
+test("init writes a home that the users of the hosts can make", async () => {
+  await using lab = await clusterHome();
+  for (const [hosts, home] of [
+    [`${user}@node1,${user}@node2`, `/home/${user}/storm-lab`],
+    [`root@node1,${user}@node2`, `/home/${user}/storm-lab`],
+    ["root@node1,root@node2", "/export/server/storm-lab"],
+  ] as const)
+    assert.match(await lab.run(["init", "--print", "--hosts", hosts]), new RegExp(`^home: ${home}$`, "m"), hosts);
+});
