@@ -38,6 +38,7 @@ export {
   plainAddress,
   urlEncoded,
 } from "./runtime/addresses.ts";
+export { findRefusedStatements } from "./runtime/databases/errors.ts";
 export { type FaultPlan, gateBetween, type NetworkFault, parseFaultPlan } from "./runtime/faults/fault-plan.ts";
 export { faultyLinks, faultyNet } from "./runtime/faults/faulty-network.ts";
 export { Gates } from "./runtime/faults/gates.ts";

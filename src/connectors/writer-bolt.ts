@@ -2,7 +2,7 @@
  * A bolt that writes tuples to a database. While one batch is being written, the next one collects. So batches grow when the database is
  * slow, and no tuple waits for others.
  */
-import { type Database, isStormLabError, type Statement } from "../base/index.ts";
+import { type Database, findRefusedStatements, isStormLabError, type Statement } from "../base/index.ts";
 import {
   BaseRichBolt,
   type Conf,
@@ -88,8 +88,10 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
     try {
       await this.database.run(batch.flatMap(({ statements }) => statements));
     } catch (error) {
+      const refusals = findRefusedStatements(error);
+      if (refusals !== null) return this.settlePartly(batch, refusals);
       if (batch.length > 1 && isStormLabError(error, "SL-DATABASE-REFUSED")) {
-        // Most likely one tuple is to blame, so each half is tried by itself.
+        // Nothing was written. Most likely one tuple is to blame, so each half is tried by itself.
         const half = batch.length >> 1;
         await this.write(batch.slice(0, half));
         await this.write(batch.slice(half));
@@ -102,6 +104,17 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
       return;
     }
     for (const { tuple } of batch) this.collector.ack(tuple);
+  }
+
+  /** The statements that were not refused are done. A second try would repeat them. */
+  private settlePartly(batch: readonly Entry[], refusals: ReadonlyMap<number, Error>): void {
+    let start = 0;
+    for (const { tuple, statements } of batch) {
+      const error = statements.map((_, index) => refusals.get(start + index)).find((each) => each !== undefined);
+      start += statements.length;
+      if (error === undefined) this.collector.ack(tuple);
+      else this.fail([tuple], error);
+    }
   }
 
   private fail(tuples: readonly Tuple[], error: unknown): void {

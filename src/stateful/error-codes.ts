@@ -24,6 +24,15 @@ export const statefulErrorCodes: ErrorCodes = {
     hint: "Take the cycle out.",
     zh: { meaning: "带状态的 topology 里有环：环上的 bolt 会一直等待自己的那一份 checkpoint。", hint: "去掉这个环。" },
   },
+  "SL-STATEFUL-FOREIGN": {
+    meaning:
+      "A bolt starts with an empty state, although Apache Storm's storm-redis has saved one for a bolt of that name.",
+    hint: "To continue with that state, submit the Java topology that wrote it.",
+    zh: {
+      meaning: "bolt 从空状态开始，但 Apache Storm 的 storm-redis 为同名的 bolt 保存过状态。",
+      hint: "要接着使用那个状态，请提交写入它的 Java topology。",
+    },
+  },
   "SL-STATEFUL-PROVIDER": {
     meaning: "`topology.state.provider` or its config names no place where states can be kept.",
     hint: "Set it to memory, sqlite or redis.",

@@ -20,6 +20,7 @@ import { findState, openStateStore } from "./state-place.ts";
 import type { StateStore } from "./state-store.ts";
 import type { IStatefulBolt } from "./stateful-bolt.ts";
 import { StoredState } from "./stored-state.ts";
+import { checkStormRedisState } from "./storm-redis-state.ts";
 
 export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "componentKind" | "executor">> {
   private collector!: OutputCollector;
@@ -27,6 +28,8 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   private store!: StateStore;
   private state!: StoredState<unknown>;
   private hasState = false;
+  /** Reported if this task has no state of its own. */
+  private foreignStateError: Error | null = null;
   /** Tuples that came before the state was loaded. */
   private early: Tuple[] = [];
   /** Tuples that the bolt has acked: since the last checkpoint, and before it. */
@@ -53,6 +56,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
     this.store = await openStateStore(conf, system);
     this.state = new StoredState(this.store, await findState(this.store, context));
+    this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
     await this.bolt.prepare(
       conf,
       context,
@@ -108,6 +112,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
 
   private async begin(): Promise<void> {
     await this.state.load();
+    if (this.foreignStateError !== null && this.state.size === 0) this.collector.reportError(this.foreignStateError);
     await this.bolt.initState(this.state);
     this.hasState = true;
     for (let tuple = this.early.shift(); tuple !== undefined; tuple = this.early.shift())

@@ -246,7 +246,7 @@ export class FsError extends Error {
 export interface Databases {
   /**
    * `sqlite:/folder/file.db`, made if needed with its folder, for the processes of one machine; or
-   * `redis://[user:password@]host[:port][/0]`, Redis 6.2 or newer, or one that speaks like it.
+   * `redis://[user:password@]host[:port][/0]`, Redis 6.0 or newer, or one that speaks like it.
    */
   open(address: string): Promise<Database>;
 }
@@ -264,12 +264,15 @@ export interface Database {
    * later call has resolved.
    */
   write(changes: ReadonlyMap<string, string | undefined>): Promise<void>;
-  /** Returns all keys that begin with `prefix`, with their values, all read at the same moment. */
+  /**
+   * Returns all keys that begin with `prefix`, with their values, all read at the same moment. A Redis looks at every key of its numbered
+   * database for that, and may miss a key that another process adds meanwhile.
+   */
   scan(prefix: string): Promise<ReadonlyMap<string, string>>;
   /**
    * Runs statements in the database's own language, for data that other programs read there. All or none are done, as with `write`; but a
-   * Redis that refuses one command still does the others. Returns one result for each: the rows of SQLite, the reply of Redis. A simulated
-   * Redis knows no commands.
+   * Redis that refuses one command may still do the others, which `findRefusedStatements` reads from the error. Returns one result for
+   * each: the rows of SQLite, the reply of Redis. A simulated Redis knows no commands.
    */
   run(statements: readonly Statement[]): Promise<readonly unknown[]>;
   /** Closes after the calls that were made before it. Idempotent. */

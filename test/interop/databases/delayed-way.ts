@@ -16,14 +16,18 @@ export class DelayedWay implements AsyncDisposable {
   readonly #listener: Server;
   readonly #pairs: Pair[] = [];
   #onHeld: () => void = () => {};
+  #trigger: string | null = null;
+  /** The port that new connections reach. */
+  serverPort: number;
 
   private constructor(listener: Server, serverPort: number) {
     this.#listener = listener;
+    this.serverPort = serverPort;
     this.port = (listener.address() as AddressInfo).port;
     this.held = new Promise((resolve) => {
       this.#onHeld = resolve;
     });
-    listener.on("connection", (client) => this.#join(client, connect(serverPort, "127.0.0.1")));
+    listener.on("connection", (client) => this.#join(client, connect(this.serverPort, "127.0.0.1")));
   }
 
   static async open(serverPort: number): Promise<DelayedWay> {
@@ -32,9 +36,9 @@ export class DelayedWay implements AsyncDisposable {
     return new DelayedWay(listener, serverPort);
   }
 
-  /** From now on, the bytes of the current connections are held back. */
-  hold(): void {
-    for (const pair of this.#pairs) pair.late = [];
+  /** The first connection that sends `text` has its bytes held back from then on. */
+  hold(text: string): void {
+    this.#trigger = text;
   }
 
   /** Closes the senders' connections. The server does not notice it. */
@@ -65,6 +69,7 @@ export class DelayedWay implements AsyncDisposable {
     const pair: Pair = { client, server, late: null };
     this.#pairs.push(pair);
     client.on("data", (bytes) => {
+      if (this.#trigger !== null && bytes.includes(this.#trigger)) [pair.late, this.#trigger] = [[], null];
       if (pair.late === null) server.write(bytes);
       else {
         pair.late.push(bytes);

@@ -1,4 +1,5 @@
 /** Runs a real Redis with its data in a folder. It loses nothing when a test kills it and starts it again. */
+import { Redis } from "ioredis";
 import { type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
 
 export class RedisServer implements AsyncDisposable {
@@ -16,6 +17,16 @@ export class RedisServer implements AsyncDisposable {
     const place = ["--port", String(this.port), "--bind", "127.0.0.1", "--dir", this.#folder];
     this.#process = startProcess("redis-server", [...place, ...durable, ...options]);
     await this.#process.line(/Ready to accept connections/, timeouts.response);
+  }
+
+  /** Sends one command as the default user, on a connection of its own. */
+  async call(name: string, ...args: (string | number)[]): Promise<unknown> {
+    const redis = new Redis({ host: "127.0.0.1", port: this.port, retryStrategy: null, disconnectTimeout: 0 });
+    try {
+      return await redis.call(name, ...args);
+    } finally {
+      redis.disconnect();
+    }
   }
 
   /** Sends SIGKILL. */

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, it } from "node:test";
 import type { Statement } from "../../../src/base/index.ts";
 import {
@@ -11,9 +13,11 @@ import {
   type Tuple,
 } from "../../../src/index.ts";
 import { realSide } from "../../contract/runtime/sides.ts";
+import { assertFirstError } from "../../e2e/first-error.ts";
 import { freePort } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { interopSkipped } from "../interop.ts";
+import { DelayedWay } from "./delayed-way.ts";
 import { RedisServer } from "./redis-server.ts";
 
 class Mapper implements RedisStoreMapper {
@@ -46,6 +50,13 @@ const cases: readonly (readonly [RedisDataType, value: string, question: Stateme
   ["HYPER_LOG_LOG", "6", ["PFCOUNT", "HYPER_LOG_LOG a"], 1],
   ["GEO", "13.361389:38.115556", ["GEOHASH", "all of GEO", "GEO a"], ["sqc8b49rny0"]],
 ];
+
+function createListTopology(port: number, items: readonly string[][], record: ListRecord, Bolt = RedisStoreBolt) {
+  const builder = new TopologyBuilder();
+  builder.setSpout("items", listSpout(items, record, { fields: ["key", "value"], replay: false }));
+  builder.setBolt("store", () => new Bolt(`redis://127.0.0.1:${port}`, new Mapper("LIST"))).shuffleGrouping("items");
+  return builder.createTopology();
+}
 
 describe("RedisStoreBolt", { skip: interopSkipped }, () => {
   it("writes every type as Storm's does, and fails what Redis refuses", () =>
@@ -81,5 +92,60 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
       const expected = cases.map(([, , , answer]) => answer);
       expected[4] = ["SORTED_SET a", "5.5", "SORTED_SET b", "8", "SORTED_SET d", "9"];
       assert.deepEqual(answers, expected);
+    }));
+
+  it("pushes each tuple to a LIST once, although Redis refuses another of its batch", () =>
+    realSide().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await freePort());
+      await server.start();
+      await server.call("SET", "LIST text", "no list");
+      const items = Array.from({ length: 64 }, (_, index) => [index === 40 ? "text" : "a", String(index)]);
+      const record = new ListRecord();
+      const errors: string[] = [];
+      await using cluster = new LocalCluster({ runtime, onError: ({ message }) => errors.push(message) });
+      const running = await cluster.submitTopology("store", {}, createListTopology(server.port, items, record));
+      await running.waitForCompletion();
+      const expected = items.filter(([key]) => key === "a").map(([, value]) => value);
+      assert.deepEqual(await server.call("LRANGE", "LIST a", 0, -1), expected);
+      assert.deepEqual([record.acks.length, record.fails], [63, [40]]);
+      assert.match(errors.join(), /WRONGTYPE/);
+    }));
+
+  it("leaves a master that has become a replica, and fails no tuple if its address leads to the new master", () =>
+    realSide().run(async ({ runtime, directory }) => {
+      await mkdir(join(directory, "new"));
+      await using oldMaster = new RedisServer(directory, await freePort());
+      await oldMaster.start();
+      await using newMaster = new RedisServer(join(directory, "new"), await freePort());
+      await newMaster.start();
+      await using proxy = await DelayedWay.open(oldMaster.port);
+      const record = new ListRecord();
+      await using cluster = new LocalCluster({ runtime });
+      class FailoverBolt extends RedisStoreBolt {
+        override async execute(tuple: Tuple): Promise<void> {
+          await oldMaster.call("REPLICAOF", "127.0.0.1", newMaster.port);
+          proxy.serverPort = newMaster.port;
+          return super.execute(tuple);
+        }
+      }
+      const topology = createListTopology(proxy.port, [["a", "1"]], record, FailoverBolt);
+      await (await cluster.submitTopology("store", {}, topology)).waitForCompletion();
+      assert.deepEqual([record.acks, record.fails], [[0], []]);
+      assert.deepEqual(await newMaster.call("LRANGE", "LIST a", 0, -1), ["1"]);
+    }));
+
+  it("leaves the error of the user's bolt the error of a local run", () =>
+    realSide().run(async ({ directory }) => {
+      await using server = new RedisServer(directory, await freePort());
+      await server.start();
+      await assertFirstError(`const builder = new lab.TopologyBuilder();
+  builder.setSpout("lines", new lab.FileSpout("access.log"));
+  builder.setBolt("store", new lab.RedisStoreBolt("redis://127.0.0.1:${server.port}", {
+    getDataTypeDescription: () => new lab.RedisDataTypeDescription("LIST"),
+    getKeyFromTuple: () => "lines",
+    getValueFromTuple: (tuple) => tuple.getString(0),
+  })).shuffleGrouping("lines");
+  builder.setBolt("broken", new Broken()).shuffleGrouping("lines");
+  const topology = builder.createTopology();`);
     }));
 });

@@ -112,18 +112,71 @@ describe("Redis", { skip: interopSkipped }, () => {
       await Promise.all([strict.close(), lenient.close()]);
     }));
 
-  it("gets nothing late that was given up", () =>
+  const restrictions: Readonly<Record<string, readonly [user: string, options: readonly string[]]>> = {
+    "as the default user": ["", []],
+    "without CLIENT, whose INFO is missing in Redis 6.0": ["", ["--rename-command", "CLIENT", ""]],
+    "as a user with -@dangerous, -@scripting and one key pattern": [
+      "app:secret@",
+      "--user app on >secret ~a* +@all -@dangerous -@scripting".split(" "),
+    ],
+  };
+  for (const [name, [user, options]] of Object.entries(restrictions)) {
+    it(`recovers from a lost write, and never executes it late, ${name}`, () =>
+      withRedis(
+        async (server, open) => {
+          await using way = await DelayedWay.open(server.port);
+          const database = await open(way.port, user);
+          way.hold("old");
+          const given = database.write(new Map([["a", "old"]]));
+          await way.held;
+          way.cut();
+          assert.equal(await codeOf(given), "SL-DATABASE-AWAY");
+          await database.write(new Map([["a", "new"]]));
+          await way.release();
+          assert.deepEqual(await database.scan("a"), new Map([["a", "new"]]));
+          await database.close();
+        },
+        ...options,
+      ));
+  }
+
+  it("names the missing rights at the first write of a user who could not recover from a lost one", () =>
+    withRedis(
+      async (_server, open) => {
+        const database = await open(undefined, "app:secret@");
+        await assert.rejects(database.run([["RPUSH", "a", "1"]]), { message: /NOPERM/, hint: /\+set \+del/ });
+        await database.close();
+      },
+      ..."--user app on >secret ~* +@all -del".split(" "),
+    ));
+
+  it("is refused as a replica, with that reason, and written to again as a master", () =>
     withRedis(async (server, open) => {
-      await using way = await DelayedWay.open(server.port);
-      const database = await open(way.port);
-      way.hold();
-      const given = database.write(new Map([["a", "old"]]));
-      await way.held;
-      way.cut();
-      assert.equal(await codeOf(given), "SL-DATABASE-AWAY");
-      await database.write(new Map([["a", "new"]]));
-      await way.release();
-      assert.deepEqual(await database.get(["a"]), ["new"]);
+      const database = await open();
+      await database.write(new Map([["a", "1"]]));
+      await server.call("REPLICAOF", "127.0.0.1", 1);
+      const expected = { code: "SL-DATABASE-AWAY", message: /is a replica.*READONLY/ };
+      await assert.rejects(database.write(new Map([["a", "2"]])), expected);
+      await server.call("REPLICAOF", "NO", "ONE");
+      await database.write(new Map([["a", "3"]]));
       await database.close();
+    }));
+
+  it("serves other clients while a scan passes over foreign keys", () =>
+    withRedis(async (server, open) => {
+      const foreignKeys = 100_000;
+      const database = await open();
+      await database.write(new Map(Array.from({ length: foreignKeys }, (_, index) => [`foreign ${index}`, ""])));
+      await database.run([
+        ["SET", "own/text", "1"],
+        ["HSET", "own/hash", "a", "1"],
+      ]);
+      await server.call("CONFIG", "RESETSTAT");
+      assert.deepEqual(await database.scan("own/"), new Map([["own/text", "1"]]));
+      await database.close();
+      // Redis serves nobody else during a script or a single command.
+      const statistics = String(await server.call("INFO", "commandstats"));
+      assert.doesNotMatch(statistics, /cmdstat_(eval|keys)/);
+      assert.ok(Number(/cmdstat_scan:calls=(\d+)/.exec(statistics)?.[1]) >= foreignKeys / 5000, statistics);
     }));
 });

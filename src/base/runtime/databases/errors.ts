@@ -55,6 +55,59 @@ export function databaseRefused(shown: string, cause: unknown): StormLabError {
   });
 }
 
+/** A Redis has executed a transaction, but refused some of its commands. `causes` holds their errors by their indexes. */
+export function databaseRefusedSome(shown: string, causes: ReadonlyMap<number, unknown>): StormLabError {
+  const refusals = new Map([...causes].map(([index, cause]) => [index, databaseRefused(shown, cause)]));
+  return Object.assign(databaseRefused(shown, causes.values().next().value), { refusals });
+}
+
+/**
+ * Takes an error of `Database.run`. Returns the errors of the refused statements by their indexes, if all other statements were executed.
+ * Returns null for any other error.
+ */
+export function findRefusedStatements(error: unknown): ReadonlyMap<number, StormLabError> | null {
+  return (error as { readonly refusals?: ReadonlyMap<number, StormLabError> } | null)?.refusals ?? null;
+}
+
+export function databaseIsReplica(shown: string, cause: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-AWAY",
+    what: {
+      en: `The database ${shown} is a replica, not a master: ${messageOf(cause)}`,
+      zh: `数据库 ${shown} 是副本（replica），不是主节点：${messageOf(cause)}`,
+    },
+    why: {
+      en: "Perhaps a failover has made another server the master. New connections to this address still reach the replica.",
+      zh: "可能是故障转移后另一台服务器成了主节点。连到这个地址的新连接仍然到达副本。",
+    },
+    hint: {
+      en: "Use the master's address, or a name that always leads to the master. `redis-cli role` on the replica shows its master.",
+      zh: "请使用主节点的地址，或始终指向主节点的域名。在副本上运行 `redis-cli role` 可以看到它的主节点。",
+    },
+    retriable: true,
+    cause,
+  });
+}
+
+export function databaseFenceRefused(shown: string, cause: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-REFUSED",
+    what: {
+      en: `The database ${shown} refuses: ${messageOf(cause)}`,
+      zh: `数据库 ${shown} 拒绝了：${messageOf(cause)}`,
+    },
+    why: {
+      en: "The user lacks a right. A write to KEY also uses a short-lived key KEY:fence:…, so that a lost write cannot arrive late.",
+      zh: "这个用户缺少权限。写入 KEY 时还会用到临时的 KEY:fence:…，以免丢失的写入迟到。",
+    },
+    hint: {
+      en: "Give the user +@transaction +set +del, and key patterns that cover its keys and end in *.",
+      zh: "给这个用户加上 +@transaction +set +del，以及覆盖它的 key 并以 * 结尾的 key 模式。",
+    },
+    cause,
+  });
+}
+
 export function databaseEvicts(shown: string, policy: string): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-REFUSED",

@@ -1,33 +1,47 @@
 /** Keeps keys and values in Redis, by the package ioredis. The package connects; this file decides when and how often. */
 
+import { randomUUID } from "node:crypto";
 import { Redis } from "ioredis";
+import { isStormLabError } from "../../errors.ts";
 import { pause } from "../../pause.ts";
 import type { RedisAddress } from "../databases/address.ts";
-import { databaseAway, databaseEvicts, databasePatienceMs, databaseRefused } from "../databases/errors.ts";
+import {
+  databaseAway,
+  databaseEvicts,
+  databaseFenceRefused,
+  databaseIsReplica,
+  databasePatienceMs,
+  databaseRefused,
+  databaseRefusedSome,
+} from "../databases/errors.ts";
 import type { Database, Statement } from "../runtime.ts";
+import {
+  executeTransaction,
+  invalidateWatches,
+  isErrorReply,
+  isReplicaReply,
+  isTemporaryReply,
+  readEvictionPolicy,
+  scanPrefix,
+} from "./redis-commands.ts";
 import { realClock, realTimers } from "./time.ts";
 
 const reconnectMs = 100;
 
-/** A script sees the database as it is at one moment. SCAN may name a key twice. */
-const scanScript = `
-  local found, cursor = {}, "0"
-  repeat
-    local page = redis.call("SCAN", cursor, "MATCH", ARGV[1], "COUNT", 1000, "TYPE", "string")
-    cursor = page[1]
-    for _, key in ipairs(page[2]) do
-      found[#found + 1] = key
-      found[#found + 1] = redis.call("GET", key)
-    end
-  until cursor == "0"
-  return found
-`;
+/** One try of a request, on one connection. */
+interface Attempt {
+  readonly redis: Redis;
+  /** Gives the attempt its full time again, because it makes progress. */
+  restartTimeout(): void;
+}
 
 export class RedisDatabase implements Database {
   readonly #address: RedisAddress;
   #connection: Redis | null = null;
-  /** The last connection as the server names it: arguments for CLIENT KILL. */
-  #lastConnection: readonly string[] = [];
+  /** The key that a transaction without a response watches. That transaction may still be on its way to the server. */
+  #openFence: string | null = null;
+  /** True: the server has shown that this user may use a fence. */
+  #isFenceAllowed = false;
   /** The server's policy if it may evict keys that never expire. Null: it does not, or does not say. */
   #evictionPolicy: string | null = null;
 
@@ -37,12 +51,17 @@ export class RedisDatabase implements Database {
 
   static async open(address: RedisAddress): Promise<RedisDatabase> {
     const database = new RedisDatabase(address);
-    await database.#ask("again", (redis) => redis.ping());
+    await database
+      .#request(({ redis }) => redis.ping())
+      .catch(async (error: unknown) => {
+        await database.close();
+        throw error;
+      });
     return database;
   }
 
   async get(keys: readonly string[]): Promise<readonly (string | undefined)[]> {
-    const values = await this.#ask("again", (redis) => redis.mget([...keys]));
+    const values = await this.#request(({ redis }) => redis.mget([...keys]));
     return values.map((value) => value ?? undefined);
   }
 
@@ -53,27 +72,32 @@ export class RedisDatabase implements Database {
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
     this.#refuseEviction();
-    const pattern = `${prefix.replace(/[\\*?[\]]/g, "\\$&")}*`;
-    const words = (await this.#ask("again", (redis) => redis.eval(scanScript, 0, pattern))) as string[];
-    const found = new Map<string, string>();
-    for (let i = 0; i < words.length; i += 2) found.set(words[i]!, words[i + 1]!);
-    return found;
+    return this.#request(({ redis, restartTimeout }) => scanPrefix(redis, prefix, restartTimeout));
   }
 
-  run(commands: readonly Statement[]): Promise<readonly unknown[]> {
-    return this.#ask("once", async (redis) => {
-      const transaction = redis.multi();
-      for (const [name, ...words] of commands)
-        transaction.call(name, ...words.map((word) => (word instanceof Uint8Array ? Buffer.from(word) : String(word))));
-      return ((await transaction.exec()) ?? []).map(([error, reply]) => {
-        if (error !== null) throw error;
-        return reply;
+  async run(commands: readonly Statement[]): Promise<readonly unknown[]> {
+    const results = await this.#request(async ({ redis }) => {
+      // The fence begins like a key of the user, so that it matches the user's key patterns.
+      const fence = `${commands[0]?.[1] ?? ""}:fence:${randomUUID()}`;
+      await this.#watchFence(redis, fence);
+      this.#openFence = fence;
+      const executed = await executeTransaction(redis, commands).catch((error: unknown) => {
+        // Without a reply the transaction may have been executed, so it is never sent again.
+        if (!isErrorReply(error)) throw databaseAway(this.#address.shown, error);
+        this.#openFence = null;
+        throw error;
       });
+      this.#openFence = null;
+      if (executed === null) throw new Error("Redis discarded the transaction");
+      return executed;
     });
+    const refusals = new Map(results.flatMap(([error], index) => (error === null ? [] : [[index, error] as const])));
+    if (refusals.size > 0) throw databaseRefusedSome(this.#address.shown, refusals);
+    return results.map(([, reply]) => reply);
   }
 
   async close(): Promise<void> {
-    this.#connection?.disconnect();
+    this.#disconnect();
   }
 
   /** Only states scan and write. A sink runs its own statements, and may fill a cache. */
@@ -82,45 +106,83 @@ export class RedisDatabase implements Database {
     if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvicts(shown, this.#evictionPolicy);
   }
 
-  /** `once`: a call that was sent before the connection broke is not sent again. */
-  async #ask<T>(how: "once" | "again", question: (redis: Redis) => Promise<T>): Promise<T> {
+  /** A user who lacks a right for the fence learns it at the first write, not at the first lost connection. */
+  async #watchFence(redis: Redis, fence: string): Promise<void> {
+    try {
+      if (!this.#isFenceAllowed) await invalidateWatches(redis, fence);
+      await redis.watch(fence);
+      this.#isFenceAllowed = true;
+    } catch (error) {
+      const isDenied = isErrorReply(error) && error.message.startsWith("NOPERM");
+      throw isDenied ? databaseFenceRefused(this.#address.shown, error) : error;
+    }
+  }
+
+  /** Repeats `operation` on new connections while there is time. A refusal ends that, and so does a StormLabError of `operation`. */
+  async #request<T>(operation: (attempt: Attempt) => Promise<T>): Promise<T> {
+    const { shown } = this.#address;
     const endMs = realClock.monotonicMs() + databasePatienceMs;
-    for (;;) {
-      const redis = await this.#connected(endMs);
+    let reason: unknown;
+    do {
       try {
-        return await withinTime(redis, endMs, question(redis));
+        return await this.#attempt(operation, endMs);
       } catch (error) {
-        if (isAnswer(error)) throw databaseRefused(this.#address.shown, findReason(error));
-        redis.disconnect();
-        if (how === "once" || realClock.monotonicMs() >= endMs) throw databaseAway(this.#address.shown, error);
+        if (isStormLabError(error, "SL-DATABASE-REFUSED")) throw error;
+        if (isErrorReply(error) && !isTemporaryReply(error)) throw databaseRefused(shown, error);
+        // After a failover, a new connection to the same name may reach the new master.
+        this.#disconnect();
+        if (isStormLabError(error)) throw error;
+        // An attempt that our own timeout has ended says less than the one before.
+        if (reason === undefined || realClock.monotonicMs() < endMs - reconnectMs) reason = error;
       }
-    }
-  }
-
-  async #connected(endMs: number): Promise<Redis> {
-    if (this.#connection?.status === "ready") return this.#connection;
-    // Keeps the system's last error; ioredis itself only says that the connection is closed.
-    let failure: unknown;
-    for (;;) {
-      const redis = this.#newConnection();
-      redis.on("error", (error) => {
-        failure = error;
-      });
-      try {
-        await withinTime(redis, endMs, this.#begin(redis));
-        this.#connection = redis;
-        return redis;
-      } catch (error) {
-        redis.disconnect();
-        failure ??= error;
-      }
-      if (isAnswer(failure)) throw databaseRefused(this.#address.shown, failure);
-      if (realClock.monotonicMs() >= endMs) throw databaseAway(this.#address.shown, failure);
       await pause(realTimers, reconnectMs);
+    } while (realClock.monotonicMs() < endMs);
+    throw isReplicaReply(reason) ? databaseIsReplica(shown, reason) : databaseAway(shown, reason);
+  }
+
+  /** Ends the connection, and with it every open call, at `endMs`. */
+  async #attempt<T>(operation: (attempt: Attempt) => Promise<T>, endMs: number): Promise<T> {
+    const isNew = this.#connection?.status !== "ready";
+    const redis = isNew || this.#connection === null ? this.#createConnection() : this.#connection;
+    let timer = realTimers.after(endMs - realClock.monotonicMs(), () => redis.disconnect());
+    const restartTimeout = (): void => {
+      timer.cancel();
+      timer = realTimers.after(databasePatienceMs, () => redis.disconnect());
+    };
+    try {
+      if (isNew) await this.#connect(redis);
+      // A transaction that was given up must not arrive after newer requests.
+      if (this.#openFence !== null) await invalidateWatches(redis, this.#openFence);
+      this.#openFence = null;
+      return await operation({ redis, restartTimeout });
+    } finally {
+      timer.cancel();
     }
   }
 
-  #newConnection(): Redis {
+  async #connect(redis: Redis): Promise<void> {
+    // Keeps the system's error; ioredis itself only says that the connection is closed.
+    let failure: unknown;
+    redis.on("error", (error) => {
+      failure = error;
+    });
+    try {
+      await redis.connect();
+      await redis.select(this.#address.index);
+      this.#evictionPolicy = await readEvictionPolicy(redis);
+      this.#connection = redis;
+    } catch (error) {
+      redis.disconnect();
+      throw failure ?? error;
+    }
+  }
+
+  #disconnect(): void {
+    this.#connection?.disconnect();
+    this.#connection = null;
+  }
+
+  #createConnection(): Redis {
     const { host, port, user, password } = this.#address;
     return new Redis({
       host,
@@ -129,46 +191,11 @@ export class RedisDatabase implements Database {
       ...(password === undefined ? {} : { password }),
       lazyConnect: true,
       enableOfflineQueue: false,
+      // That check needs INFO, which a user with -@dangerous may not send. A server that still loads says so in its reply.
+      enableReadyCheck: false,
       retryStrategy: null,
       disableClientInfo: true,
       disconnectTimeout: 0,
     });
   }
-
-  /**
-   * Tells the server to end the last connection, so that nothing it still carries arrives after newer writes. The address is part of the
-   * command because a restarted server numbers its connections anew.
-   */
-  async #begin(redis: Redis): Promise<void> {
-    await redis.connect();
-    await redis.select(this.#address.index);
-    if (this.#lastConnection.length > 0) await redis.call("CLIENT", "KILL", ...this.#lastConnection);
-    const [, id = "", address = ""] = /\bid=(\d+) addr=(\S+)/.exec(String(await redis.call("CLIENT", "INFO"))) ?? [];
-    this.#lastConnection = ["ID", id, "ADDR", address];
-    // A user may lack the right to ask this.
-    const memory = await redis.info("memory").catch((error: unknown) => (isAnswer(error) ? "" : Promise.reject(error)));
-    this.#evictionPolicy = /^maxmemory:[1-9]/m.test(memory)
-      ? (/^maxmemory_policy:(allkeys\S*)/m.exec(memory)?.[1] ?? null)
-      : null;
-  }
-}
-
-/** A transaction with a refused command only says EXECABORT. ioredis 6.2 keeps the command's own error beside that. */
-function findReason(error: unknown): unknown {
-  return (error as { readonly previousErrors?: readonly unknown[] }).previousErrors?.[0] ?? error;
-}
-
-/** Ends the connection, and with it every open call, when the answer takes longer. */
-async function withinTime<T>(redis: Redis, endMs: number, answer: Promise<T>): Promise<T> {
-  const timer = realTimers.after(endMs - realClock.monotonicMs(), () => redis.disconnect());
-  try {
-    return await answer;
-  } finally {
-    timer.cancel();
-  }
-}
-
-/** True when the server answered with an error. */
-function isAnswer(error: unknown): boolean {
-  return error instanceof Error && error.name === "ReplyError";
 }

@@ -1,0 +1,81 @@
+/** The exchanges with Redis that take more than one command, and what its error replies mean. They need Redis 6.0, and no scripts. */
+
+import type { Redis } from "ioredis";
+import type { Statement } from "../runtime.ts";
+
+/** One SCAN looks at about so many keys, which takes Redis about a millisecond. */
+const scanPageKeys = 2000;
+/** Redis 6 takes at most 1,048,576 arguments in one command. */
+const mgetKeysMax = 10_000;
+
+/** The outcome of one command of a transaction that Redis has executed. */
+export type CommandResult = readonly [error: Error | null, reply: unknown];
+
+/** Returns null if a watched key has changed, so that nothing was executed. Rejects with an error reply if Redis discards all commands. */
+export function executeTransaction(redis: Redis, commands: readonly Statement[]): Promise<CommandResult[] | null> {
+  const transaction = redis.multi();
+  for (const [name, ...args] of commands)
+    transaction.call(name, ...args.map((arg) => (arg instanceof Uint8Array ? Buffer.from(arg) : String(arg))));
+  return transaction.exec().catch((error: unknown) => {
+    // Redis itself only says EXECABORT. ioredis 6.2 keeps the command's own error beside that.
+    throw (error as { readonly previousErrors?: readonly unknown[] }).previousErrors?.[0] ?? error;
+  });
+}
+
+/** Makes Redis discard every transaction that watches `key`. The key does not stay, and no other client sees it. */
+export async function invalidateWatches(redis: Redis, key: string): Promise<void> {
+  await executeTransaction(redis, [
+    ["SET", key, ""],
+    ["DEL", key],
+  ]);
+}
+
+/** Lists the keys page by page, so that Redis serves other clients in between. Then it reads all values at one moment. */
+export async function scanPrefix(redis: Redis, prefix: string, onPage: () => void): Promise<Map<string, string>> {
+  const pattern = `${prefix.replace(/[\\*?[\]]/g, "\\$&")}*`;
+  // SCAN may name a key twice.
+  const found = new Set<string>();
+  let cursor = "0";
+  do {
+    const [next, page] = await redis.scan(cursor, "MATCH", pattern, "COUNT", scanPageKeys);
+    for (const key of page) found.add(key);
+    cursor = next;
+    onPage();
+  } while (cursor !== "0");
+  const keys = [...found];
+  const reads: Statement[] = [];
+  for (let start = 0; start < keys.length; start += mgetKeysMax)
+    reads.push(["MGET", ...keys.slice(start, start + mgetKeysMax)]);
+  const results = reads.length === 0 ? [] : await executeTransaction(redis, reads);
+  if (results === null) throw new Error("Redis discarded the transaction");
+  const values = results.flatMap(([error, reply]) => {
+    if (error !== null) throw error;
+    return reply as (string | null)[];
+  });
+  // MGET has no value for a key of another type.
+  return new Map(keys.flatMap((key, index) => (typeof values[index] === "string" ? [[key, values[index]]] : [])));
+}
+
+/** Returns the server's policy if it may evict keys that never expire. Null: it does not, or the user lacks the right to ask. */
+export async function readEvictionPolicy(redis: Redis): Promise<string | null> {
+  const memory = await redis.info("memory").catch((error: unknown) => {
+    if (isErrorReply(error) && !isTemporaryReply(error)) return "";
+    throw error;
+  });
+  return /^maxmemory:[1-9]/m.test(memory) ? (/^maxmemory_policy:(allkeys\S*)/m.exec(memory)?.[1] ?? null) : null;
+}
+
+/** True when the server answered with an error. */
+export function isErrorReply(error: unknown): error is Error {
+  return error instanceof Error && error.name === "ReplyError";
+}
+
+/** True when the server has executed nothing because it is a replica. */
+export function isReplicaReply(error: unknown): boolean {
+  return isErrorReply(error) && /\b(READONLY|MASTERDOWN)\b|read-only replica/.test(error.message);
+}
+
+/** True when the server has executed nothing, but the same address may do so soon. */
+export function isTemporaryReply(error: unknown): boolean {
+  return isReplicaReply(error) || (isErrorReply(error) && /^(LOADING|BUSY) /.test(error.message));
+}
