@@ -5,6 +5,7 @@ export { StormSubmitter } from "./code/index.ts";
 export {
   FileSpout,
   type FirstPollOffsetStrategy,
+  type IsolationLevel,
   KafkaSpout,
   type KafkaSpoutConfig,
   type RedisDataType,

@@ -1,5 +1,5 @@
 /** Emits records of Kafka, each at least once. Source: KafkaSpout of storm-kafka-client 2.8. */
-import { StormLabError } from "../base/index.ts";
+import { isStormLabError } from "../base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
@@ -9,9 +9,11 @@ import {
   systemContext,
   type TopologyContext,
 } from "../topology/index.ts";
+import { invalidOption, kafkaAway } from "./kafka/errors.ts";
 import { type FetchedRecord, type FirstPollOffsetStrategy, FollowedTopics } from "./kafka/followed-topics.ts";
-import { type KafkaReader, type KafkaReaderOptions, nameOf, reasonOf } from "./kafka/kafka-reader.ts";
+import { type IsolationLevel, type KafkaReader, type KafkaReaderOptions, nameOf } from "./kafka/kafka-reader.ts";
 import { lagConf } from "./kafka/offset-lag.ts";
+import { RetryBackoff } from "./kafka/retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
 /** Where a KafkaSpout reads, and how it keeps its progress. */
@@ -19,12 +21,14 @@ export interface KafkaSpoutConfig {
   /** One or more brokers, `host:port` separated by commas. They know the others. */
   readonly bootstrapServers: string;
   readonly topics: readonly string[];
-  /** Kafka remembers the progress under this name. */
+  /** Kafka remembers the progress under this name. No other consumer may use the group. */
   readonly groupId: string;
   /** Where to begin when nothing was committed. Default `UNCOMMITTED_EARLIEST`. */
   readonly firstPollOffsetStrategy?: FirstPollOffsetStrategy;
   /** How often the progress is committed. After a crash, this much may be emitted again. Default 30,000. */
   readonly offsetCommitPeriodMs?: number;
+  /** `read_committed` skips aborted transactions, and waits for open ones. Default `read_uncommitted`, as in Storm and Kafka. */
+  readonly isolationLevel?: IsolationLevel;
 }
 
 const commitMsDefault = 30_000;
@@ -32,6 +36,7 @@ const commitMsDefault = 30_000;
 /** An emitted record. It is the message id, which debugging shows as `words-0@42`. */
 class Emitted {
   readonly fetched: FetchedRecord;
+  failures = 0;
 
   constructor(fetched: FetchedRecord) {
     this.fetched = fetched;
@@ -49,8 +54,9 @@ class Emitted {
 
 /**
  * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null. Like Storm's spout, it deals the
- * partitions to its tasks, emits failed records again, and commits to Kafka how far all are acked. `storm-lab local` ends at the end of the
- * topics.
+ * partitions to its tasks, emits failed records again with growing delays, and commits to Kafka how far all are acked. `storm-lab local`
+ * ends at the end of the topics. It reports a missing topic and records that Kafka has deleted, and reads on. The constructor throws
+ * SL-KAFKA-CONFIG.
  *
  * @example
  * new KafkaSpout({ bootstrapServers: "localhost:9092", topics: ["words"], groupId: "word-count" });
@@ -60,10 +66,16 @@ export class KafkaSpout extends BaseRichSpout {
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
   private topics: FollowedTopics | null = null;
+  private backoff!: RetryBackoff;
   private readonly unacked = new Unacked<Emitted>();
 
   constructor(config: KafkaSpoutConfig) {
     super();
+    checkOption("isolationLevel", config.isolationLevel, ["read_uncommitted", "read_committed"]);
+    checkOption("firstPollOffsetStrategy", config.firstPollOffsetStrategy, [
+      "UNCOMMITTED_EARLIEST",
+      "UNCOMMITTED_LATEST",
+    ]);
     this.config = config;
   }
 
@@ -75,27 +87,31 @@ export class KafkaSpout extends BaseRichSpout {
     return lagConf(this.config);
   }
 
-  /** Throws SL-KAFKA-AWAY. */
+  /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
   override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = systemContext(context);
     this.collector = collector;
+    this.backoff = new RetryBackoff(this.context.runtime.timers);
     const { thisTaskIndex, thisComponentId, topologyName } = context;
     const { bootstrapServers, topics, groupId, firstPollOffsetStrategy, offsetCommitPeriodMs } = this.config;
     const clientId = `${topologyName}-${thisComponentId}-${thisTaskIndex}`;
     const tasks = context.getComponentTasks(thisComponentId).length;
-    const reader = await this.openReader({ bootstrapServers, topics, groupId, clientId });
+    const isolationLevel = this.config.isolationLevel ?? "read_uncommitted";
+    const reader = await this.openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel });
     const followed = new FollowedTopics({
       runtime: this.context.runtime,
       reader,
+      topics,
       strategy: firstPollOffsetStrategy ?? "UNCOMMITTED_EARLIEST",
       commitMs: offsetCommitPeriodMs ?? commitMsDefault,
       isMine: (index) => index % tasks === thisTaskIndex,
       onRecords: () => this.context.rouse(),
+      onError: (error) => collector.reportError(error),
     });
     this.topics = followed;
-    this.context.atFailure(() => followed.close());
+    this.context.atFailure(() => this.stop());
     await followed.begin().catch((error: unknown) => {
-      throw kafkaAway(bootstrapServers, error);
+      throw isStormLabError(error) ? error : kafkaAway(bootstrapServers, error);
     });
   }
 
@@ -108,7 +124,7 @@ export class KafkaSpout extends BaseRichSpout {
         const emitted = new Emitted(fetched);
         this.unacked.add(emitted);
         this.emit(emitted);
-      } else if (this.topics?.isAtEnd === true) this.collector.exhausted();
+      } else if (this.topics?.isAtEnd === true && this.backoff.isEmpty) this.collector.exhausted();
     }
   }
 
@@ -120,11 +136,15 @@ export class KafkaSpout extends BaseRichSpout {
   }
 
   override fail(messageId: unknown): void {
-    this.unacked.fail(messageId as Emitted);
+    const emitted = messageId as Emitted;
+    this.backoff.schedule(++emitted.failures, () => {
+      this.unacked.fail(emitted);
+      this.context.rouse();
+    });
   }
 
-  override async close(): Promise<void> {
-    await this.topics?.close();
+  override close(): Promise<void> {
+    return this.stop();
   }
 
   /** The client is large, so it is loaded only when the spout runs. */
@@ -133,28 +153,19 @@ export class KafkaSpout extends BaseRichSpout {
     return openKafka(options);
   }
 
+  private async stop(): Promise<void> {
+    if (this.topics === null) return;
+    this.backoff.cancel();
+    await this.topics.close();
+  }
+
   private emit(emitted: Emitted): void {
     const { source, record } = emitted.fetched;
     this.collector.emit([source.topic, source.partition, record.offset, record.key, record.value], emitted);
   }
 }
 
-function kafkaAway(bootstrapServers: string, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-KAFKA-AWAY",
-    what: {
-      en: `Kafka at ${bootstrapServers} did not list its topics: ${reasonOf(cause)}`,
-      zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 列表：${reasonOf(cause)}`,
-    },
-    why: {
-      en: "Kafka does not run, cannot be reached, or does not have the topic.",
-      zh: "Kafka 没有运行、无法连接，或没有这个 topic。",
-    },
-    hint: {
-      en: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",
-      zh: "检查 Kafka 是否在运行，以及它的 advertised.listeners：客户端连接的就是这些地址。",
-    },
-    retriable: true,
-    cause,
-  });
+/** JavaScript and YAML have no types that would catch a wrong value. */
+function checkOption(name: string, value: string | undefined, allowed: readonly string[]): void {
+  if (value !== undefined && !allowed.includes(value)) throw invalidOption(name, value, allowed);
 }

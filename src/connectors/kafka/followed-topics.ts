@@ -1,14 +1,27 @@
 /**
  * Reads the partitions of one task: fetches records ahead, takes acks in any order, and commits up to the first record that is not acked.
  */
-import { pause, type Runtime, type Timer } from "../../base/index.ts";
+import { isStormLabError, pause, type Runtime, type Timer } from "../../base/index.ts";
 import { AckedRanges } from "../acked-ranges.ts";
-import { type Fetched, type KafkaReader, type KafkaRecord, nameOf, type Partition, reasonOf } from "./kafka-reader.ts";
+import { missingTopics, offsetOutOfRange } from "./errors.ts";
+import {
+  type KafkaReader,
+  type KafkaRecord,
+  nameOf,
+  type Partition,
+  type PartitionInfo,
+  type RecordsResult,
+  reasonOf,
+} from "./kafka-reader.ts";
 
 /** How often new partitions are looked for: Storm's `partition.refresh.period.ms`. */
 const refreshMs = 2000;
 /** After an error, Kafka is asked again after this time. */
 const retryMs = 1000;
+/** At the start, Kafka is asked this often for the topics. A broker learns of a new topic a moment late. */
+const startAttemptsMax = 4;
+/** The log names a partition that cannot be read for this long. Transactions and elections usually take much less. */
+const stalledMs = 10_000;
 
 /** Where a KafkaSpout begins. `UNCOMMITTED_…`: there only if the group has not committed anything yet. */
 export type FirstPollOffsetStrategy = "UNCOMMITTED_EARLIEST" | "UNCOMMITTED_LATEST";
@@ -19,6 +32,10 @@ interface FollowedPartition extends Partition {
   readonly acked: AckedRanges;
   committed: number;
   isAtEnd: boolean;
+  /** Null: it is not fetched until the next refresh. */
+  leader: number | null;
+  /** Why no records come, although there may be some. */
+  stall: { readonly reason: string; readonly sinceMs: number; isLogged: boolean } | null;
 }
 
 export interface FetchedRecord {
@@ -32,12 +49,15 @@ export interface FetchedRecord {
 interface FollowedTopicsOptions {
   readonly runtime: Runtime;
   readonly reader: KafkaReader;
+  readonly topics: readonly string[];
   readonly strategy: FirstPollOffsetStrategy;
   readonly commitMs: number;
   /** Decides by a partition's place among all partitions whether it belongs to this task. */
   readonly isMine: (index: number) => boolean;
   /** Called when there are records. */
   readonly onRecords: () => void;
+  /** Called once for each trouble that the user must learn of. Reading goes on. */
+  readonly onError: (error: Error) => void;
 }
 
 export class FollowedTopics {
@@ -47,11 +67,14 @@ export class FollowedTopics {
   private next = 0;
   /** Records that were fetched ahead. */
   private ready: FetchedRecord[] = [];
-  private isFetching = false;
+  private leaders: ReadonlySet<number> = new Set();
+  /** The brokers with a fetch in flight. Each has its own, so that an idle broker does not delay a busy one. */
+  private readonly fetching = new Set<number>();
+  private missing: readonly string[] = [];
   private timers: readonly Timer[] = [];
   private readonly closed = new AbortController();
-  /** True: the log already says that Kafka does not answer. */
-  private isAway = false;
+  /** The kinds of requests that fail now, with the code of the error that was logged or reported. */
+  private readonly failing = new Map<string, string>();
   /** Requests that Kafka has not answered yet. */
   private readonly asked = new Set<Promise<unknown>>();
 
@@ -59,10 +82,14 @@ export class FollowedTopics {
     this.options = options;
   }
 
+  /** Throws SL-KAFKA-TOPIC if no topic exists, SL-KAFKA-GROUP, and the client's errors. */
   async begin(): Promise<void> {
-    await this.refresh();
+    await this.assign(await this.listFirstPartitions());
     // When reading begins at the latest records, that place must be committed: a later process must not begin after it.
-    await this.commit();
+    // The commit also shows at once whether the group is in use.
+    await this.commit([...this.partitions.values()]);
+    // The worker may have failed meanwhile.
+    if (this.closed.signal.aborted) return;
     const { timers } = this.options.runtime;
     this.timers = [
       timers.every(refreshMs, () => void this.tried("partitions", () => this.refresh())),
@@ -77,7 +104,8 @@ export class FollowedTopics {
       this.ready = [];
       this.next = 0;
     }
-    if (this.ready.length === 0 && !this.isFetching) void this.fetch();
+    if (this.ready.length === 0 && !this.closed.signal.aborted)
+      for (const leader of this.leaders) if (!this.fetching.has(leader)) void this.fetch(leader);
     const record = this.records[this.next];
     if (record !== undefined) this.next++;
     return record;
@@ -93,37 +121,45 @@ export class FollowedTopics {
     if (this.closed.signal.aborted) return;
     this.closed.abort();
     for (const timer of this.timers) timer.cancel();
-    void this.tried("commit", () => this.commit());
+    // A spout that did not open has nothing to commit.
+    if (this.timers.length > 0)
+      await this.commit().catch((error: unknown) => {
+        this.options.runtime.log.warn(
+          `The last commit to Kafka failed, so records will be emitted again: ${reasonOf(error)}`,
+        );
+      });
     await Promise.all(this.asked);
     await this.options.reader.close();
   }
 
-  private async fetch(): Promise<void> {
-    this.isFetching = true;
-    const asked = new Map(this.partitions);
-    const places = [...asked.values()].map(({ topic, partition, next }) => ({
-      topic,
-      partition,
-      offset: next,
-    }));
-    const isAnswered = await this.tried("fetch", async () => {
-      const fetched = places.length === 0 ? [] : await this.options.reader.fetch(places);
-      for (const each of fetched) {
-        const source = asked.get(nameOf(each));
-        // Otherwise another task has the partition by now, or reading has begun elsewhere.
-        if (source !== undefined && source === this.partitions.get(nameOf(each))) await this.add(source, each);
-      }
-    });
-    if (!isAnswered || places.length === 0) await pause(this.options.runtime.timers, retryMs, this.closed.signal);
-    this.isFetching = this.closed.signal.aborted;
-    if (this.ready.length > 0) this.options.onRecords();
+  private async fetch(leader: number): Promise<void> {
+    this.fetching.add(leader);
+    const sources = new Map([...this.partitions].filter(([, source]) => source.leader === leader));
+    const places = [...sources.values()].map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
+    const isAnswered =
+      places.length > 0 &&
+      (await this.tried(`fetch from broker ${leader}`, async () => {
+        const outOfRange: FollowedPartition[] = [];
+        for (const fetched of await this.options.reader.fetch(leader, places)) {
+          const source = sources.get(nameOf(fetched));
+          // Otherwise another task has the partition by now, or its new leader has answered first.
+          if (source === undefined || !this.isCurrent(source) || source.next !== fetched.offset) continue;
+          if (fetched.kind === "records") this.add(source, fetched);
+          else if (fetched.kind === "out of range") outOfRange.push(source);
+          else {
+            source.leader = null;
+            this.setStall(source, `Kafka answers with the error code ${fetched.errorCode}`);
+          }
+        }
+        if (this.ready.length > 0) this.options.onRecords();
+        if (outOfRange.length > 0) await this.resetOffsets(outOfRange);
+      }));
+    if (!isAnswered) await pause(this.options.runtime.timers, retryMs, this.closed.signal);
+    this.fetching.delete(leader);
   }
 
-  private async add(source: FollowedPartition, fetched: Fetched): Promise<void> {
-    if (fetched.next === null) {
-      await this.follow([source], new Map());
-      return;
-    }
+  private add(source: FollowedPartition, fetched: RecordsResult): void {
+    if (fetched.next > source.next || !fetched.isBlocked) source.stall = null;
     for (const record of fetched.records) {
       const to = record.offset + 1;
       this.ready.push({ source, record, from: source.next, to });
@@ -132,38 +168,99 @@ export class FollowedTopics {
     if (fetched.next > source.next) source.acked.add(source.next, fetched.next);
     source.next = fetched.next;
     source.isAtEnd = fetched.isAtEnd;
+    if (fetched.isBlocked) this.setStall(source, "a transaction is still open, and isolationLevel is read_committed");
+  }
+
+  private async resetOffsets(sources: readonly FollowedPartition[]): Promise<void> {
+    const edges = await this.options.reader.edges("earliest", sources);
+    for (const source of sources.filter((each) => this.isCurrent(each))) {
+      const earliest = edges.get(nameOf(source)) ?? 0;
+      this.options.onError(offsetOutOfRange(nameOf(source), source.next, earliest));
+      this.startPartition(source, earliest, -1);
+    }
+  }
+
+  private async listFirstPartitions(): Promise<readonly PartitionInfo[]> {
+    const { reader, runtime, topics } = this.options;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        const partitions = await reader.partitions();
+        if (partitions.length === 0) throw missingTopics(topics);
+        return partitions;
+      } catch (error) {
+        if (attempt === startAttemptsMax || this.closed.signal.aborted) throw error;
+      }
+      await pause(runtime.timers, retryMs, this.closed.signal);
+    }
   }
 
   private async refresh(): Promise<void> {
-    const { reader, isMine } = this.options;
-    const mine = (await reader.partitions()).filter((_, index) => isMine(index));
-    const names = new Set(mine.map(nameOf));
-    for (const name of this.partitions.keys()) if (!names.has(name)) this.partitions.delete(name);
-    const added = mine.filter((partition) => !this.partitions.has(nameOf(partition)));
+    this.logStalls();
+    await this.assign(await this.options.reader.partitions());
+  }
+
+  private async assign(all: readonly PartitionInfo[]): Promise<void> {
+    const { reader, isMine, topics, onError } = this.options;
+    const missing = topics.filter((name) => !all.some(({ topic }) => topic === name));
+    // One task reports it for all.
+    if (isMine(0) && missing.some((name) => !this.missing.includes(name))) onError(missingTopics(missing));
+    this.missing = missing;
+    const mine = new Map(all.filter((_, index) => isMine(index)).map((partition) => [nameOf(partition), partition]));
+    this.leaders = new Set([...mine.values()].flatMap(({ leader }) => leader ?? []));
+    for (const [name, source] of this.partitions) {
+      const info = mine.get(name);
+      if (info === undefined) this.partitions.delete(name);
+      source.leader = info?.leader ?? null;
+      if (source.leader === null) this.setStall(source, "no broker leads it");
+    }
+    const added = [...mine.values()].filter((partition) => !this.partitions.has(nameOf(partition)));
     if (added.length > 0) await this.follow(added, await reader.committed(added));
   }
 
   /** `committed`: where the group goes on. Partitions without a commit begin as the strategy says, if they are there at the start. */
-  private async follow(partitions: readonly Partition[], committed: ReadonlyMap<string, number>): Promise<void> {
+  private async follow(partitions: readonly PartitionInfo[], committed: ReadonlyMap<string, number>): Promise<void> {
     const { reader, strategy } = this.options;
-    const isAllKnown = partitions.every((partition) => committed.has(nameOf(partition)));
+    const uncommitted = partitions.filter((partition) => !committed.has(nameOf(partition)));
     const which = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0 ? "latest" : "earliest";
-    const edges = isAllKnown ? null : await reader.edges(which);
-    for (const { topic, partition } of partitions) {
-      const name = nameOf({ topic, partition });
-      const known = committed.get(name);
-      const next = known ?? edges?.get(name) ?? 0;
-      const acked = new AckedRanges(next);
-      this.partitions.set(name, { topic, partition, next, acked, committed: known ?? -1, isAtEnd: false });
+    const edges = uncommitted.length === 0 ? null : await reader.edges(which, uncommitted);
+    // A slow refresh may be overtaken by the next one.
+    for (const partition of partitions.filter((each) => !this.partitions.has(nameOf(each)))) {
+      const known = committed.get(nameOf(partition));
+      this.startPartition(partition, known ?? edges?.get(nameOf(partition)) ?? 0, known ?? -1);
     }
   }
 
-  private async commit(): Promise<void> {
-    const changed = [...this.partitions.values()].filter(({ acked, committed }) => acked.position !== committed);
-    if (changed.length === 0) return;
-    const places = changed.map(({ topic, partition, acked }) => ({ topic, partition, offset: acked.position }));
+  private startPartition({ topic, partition, leader }: PartitionInfo, next: number, committed: number): void {
+    const source = { topic, partition, leader, next, committed, acked: new AckedRanges(next) };
+    this.partitions.set(nameOf(source), { ...source, isAtEnd: false, stall: null });
+  }
+
+  private isCurrent(source: FollowedPartition): boolean {
+    return source === this.partitions.get(nameOf(source));
+  }
+
+  private setStall(source: FollowedPartition, reason: string): void {
+    if (source.stall?.reason !== reason)
+      source.stall = { reason, sinceMs: this.options.runtime.clock.monotonicMs(), isLogged: false };
+  }
+
+  private logStalls(): void {
+    const { clock, log } = this.options.runtime;
+    for (const [name, { stall, next }] of this.partitions) {
+      if (stall === null || stall.isLogged || clock.monotonicMs() - stall.sinceMs < stalledMs) continue;
+      stall.isLogged = true;
+      log.warn(`The Kafka partition ${name} has waited at offset ${next} for ${stalledMs / 1000} s: ${stall.reason}.`);
+    }
+  }
+
+  /** By default, it commits the partitions that have advanced. */
+  private async commit(
+    sources = [...this.partitions.values()].filter(({ acked, committed }) => acked.position !== committed),
+  ): Promise<void> {
+    if (sources.length === 0) return;
+    const places = sources.map(({ topic, partition, acked }) => ({ topic, partition, offset: acked.position }));
     await this.options.reader.commit(places);
-    for (const [index, partition] of changed.entries()) partition.committed = places[index]!.offset;
+    for (const [index, source] of sources.entries()) source.committed = places[index]!.offset;
   }
 
   /** Returns false when Kafka does not answer now; the call is repeated later. */
@@ -173,12 +270,15 @@ export class FollowedTopics {
     this.asked.add(settled);
     try {
       await answered;
-      this.isAway = false;
+      this.failing.delete(what);
       return true;
     } catch (error) {
-      if (!this.closed.signal.aborted && !this.isAway)
-        this.options.runtime.log.warn(`Kafka does not answer (${what}), trying again: ${reasonOf(error)}`);
-      this.isAway = true;
+      const code = isStormLabError(error) ? error.code : "";
+      if (!this.closed.signal.aborted && this.failing.get(what) !== code) {
+        if (isStormLabError(error)) this.options.onError(error);
+        else this.options.runtime.log.warn(`Kafka does not answer (${what}), trying again: ${reasonOf(error)}`);
+      }
+      this.failing.set(what, code);
       return false;
     } finally {
       this.asked.delete(settled);

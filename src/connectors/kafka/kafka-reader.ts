@@ -17,23 +17,44 @@ export interface KafkaRecord {
   readonly value: string | null;
 }
 
-export interface Fetched extends Partition {
-  readonly records: readonly KafkaRecord[];
-  /** The offset to continue at. Null: the requested offset does not exist, or no longer. */
-  readonly next: number | null;
-  /** True: there are no more records at the moment. */
-  readonly isAtEnd: boolean;
+export interface PartitionInfo extends Partition {
+  /** The id of the broker that serves the partition. Null: none does. */
+  readonly leader: number | null;
 }
 
+/** Kafka's `isolation.level`. `read_committed` leaves out the records of aborted transactions, and waits for open ones. */
+export type IsolationLevel = "read_uncommitted" | "read_committed";
+
+export interface RecordsResult {
+  readonly kind: "records";
+  readonly records: readonly KafkaRecord[];
+  /** The offset to continue at. */
+  readonly next: number;
+  /** True: there are no more records at the moment. */
+  readonly isAtEnd: boolean;
+  /** True: there are more records, but an open transaction holds them back. */
+  readonly isBlocked: boolean;
+}
+
+/** `out of range`: the offset does not exist, or no longer. `refused`: for example, the broker no longer leads the partition. */
+export type FetchResult =
+  | RecordsResult
+  | { readonly kind: "out of range" }
+  | { readonly kind: "refused"; readonly errorCode: number };
+
+/** The requested offset, and what Kafka has there. */
+export type Fetched = Place & FetchResult;
+
 export interface KafkaReader {
-  /** Returns all partitions of the topics, in order. */
-  partitions(): Promise<readonly Partition[]>;
+  /** Returns all partitions of the topics that exist, in order. */
+  partitions(): Promise<readonly PartitionInfo[]>;
   /** Returns the group's committed offsets, by `nameOf`. */
   committed(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
   /** Returns the offset of the first existing record, or of the next new one, by `nameOf`. */
-  edges(which: "earliest" | "latest"): Promise<ReadonlyMap<string, number>>;
-  /** Waits half a second when there is nothing. Leaves out partitions whose leader is changing. */
-  fetch(places: readonly Place[]): Promise<readonly Fetched[]>;
+  edges(which: "earliest" | "latest", partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
+  /** Asks one broker, which waits half a second when it has nothing. It may leave out partitions without news. */
+  fetch(leader: number, places: readonly Place[]): Promise<readonly Fetched[]>;
+  /** Rejects with SL-KAFKA-GROUP while the group has members. */
   commit(places: readonly Place[]): Promise<void>;
   close(): Promise<void>;
 }
@@ -43,6 +64,7 @@ export interface KafkaReaderOptions {
   readonly topics: readonly string[];
   readonly groupId: string;
   readonly clientId: string;
+  readonly isolationLevel: IsolationLevel;
 }
 
 /** Returns the name as Kafka writes it: `words-0`. */

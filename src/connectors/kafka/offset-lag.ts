@@ -1,12 +1,14 @@
 /** Tells how far a Kafka spout is behind its topics. Source of the keys and the form: storm-kafka-monitor and TopologySpoutLag, 2.8. */
 import { type Runtime, within } from "../../base/index.ts";
 import type { Conf } from "../../topology/index.ts";
+import { missingTopics } from "./errors.ts";
 import { type KafkaReaderOptions, nameOf, reasonOf } from "./kafka-reader.ts";
 
 interface PartitionLag {
   /** −1: the group has committed nothing yet. */
   readonly consumerCommittedOffset: number;
   readonly logHeadOffset: number;
+  /** Without a commit, it counts from the first offset that Kafka still has. */
   readonly lag: number;
 }
 
@@ -20,7 +22,11 @@ const keys = { topics: "config.topics", group: "config.groupid", servers: "confi
 const answerMs = 5000;
 
 /** Returns the component conf by which a UI, Storm's too, finds the topics and the group of a spout. */
-export function lagConf({ topics, groupId, bootstrapServers }: Omit<KafkaReaderOptions, "clientId">): Conf {
+export function lagConf({
+  topics,
+  groupId,
+  bootstrapServers,
+}: Omit<KafkaReaderOptions, "clientId" | "isolationLevel">): Conf {
   return { [keys.topics]: topics.join(","), [keys.group]: groupId, [keys.servers]: bootstrapServers };
 }
 
@@ -31,7 +37,9 @@ export async function kafkaLag({ timers }: Pick<Runtime, "timers">, conf: Conf):
   const unable = (reason: string) => ({ errorInfo: `Unable to get offset lags for kafka. Reason: ${reason}` });
   if ((conf["config.security.protocol"] ?? "PLAINTEXT") !== "PLAINTEXT")
     return unable("storm-lab speaks to Kafka only without encryption and login");
-  const asked = lagsOf({ bootstrapServers, topics: topics.split(","), groupId, clientId: "storm-lab-ui" }).then(
+  // Like Kafka's own tool, the lag counts the records of open transactions, whatever the spout reads.
+  const client = { clientId: "storm-lab-ui", isolationLevel: "read_uncommitted" } as const;
+  const asked = lagsOf({ bootstrapServers, topics: topics.split(","), groupId, ...client }).then(
     (spoutLagResult): KafkaLag => ({ spoutLagResult }),
     (error: unknown) => unable(reasonOf(error)),
   );
@@ -42,12 +50,16 @@ async function lagsOf(options: KafkaReaderOptions): Promise<Record<string, Recor
   const reader = (await import("./platformatic-reader.ts")).openKafka(options);
   try {
     const partitions = await reader.partitions();
+    if (partitions.length === 0) throw missingTopics(options.topics);
     // The head is read last, so that no commit lies beyond it.
     const committed = await reader.committed(partitions);
-    const heads = await reader.edges("latest");
+    const uncommitted = partitions.filter((partition) => !committed.has(nameOf(partition)));
+    const earliest = uncommitted.length === 0 ? null : await reader.edges("earliest", uncommitted);
+    const heads = await reader.edges("latest", partitions);
     const lagOf = (name: string): PartitionLag => {
       const [consumerCommittedOffset, logHeadOffset] = [committed.get(name) ?? -1, heads.get(name) ?? 0];
-      return { consumerCommittedOffset, logHeadOffset, lag: logHeadOffset - consumerCommittedOffset };
+      const start = committed.get(name) ?? earliest?.get(name) ?? 0;
+      return { consumerCommittedOffset, logHeadOffset, lag: logHeadOffset - start };
     };
     return Object.fromEntries(
       [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, all]) => [

@@ -5,8 +5,15 @@
 declare module "@platformatic/kafka" {
   export interface TopicMetadata {
     readonly id: string;
-    readonly partitionsCount: number;
-    readonly partitions: Readonly<Record<number, { readonly leader: number; readonly leaderEpoch: number }>>;
+    readonly partitions: readonly { readonly leader: number }[];
+  }
+
+  export interface MetadataResponse {
+    readonly topics: readonly {
+      readonly errorCode: number;
+      readonly topicId: string;
+      readonly partitions: readonly { readonly partitionIndex: number; readonly leaderId: number }[];
+    }[];
   }
 
   export interface FetchRequestTopic {
@@ -24,6 +31,9 @@ declare module "@platformatic/kafka" {
     readonly firstOffset: bigint;
     readonly lastOffsetDelta: number;
     readonly attributes: number;
+    readonly producerId: bigint;
+    readonly firstTimestamp: bigint;
+    readonly maxTimestamp: bigint;
     readonly records: readonly {
       readonly offsetDelta: number;
       readonly key: Uint8Array | null;
@@ -31,16 +41,18 @@ declare module "@platformatic/kafka" {
     }[];
   }
 
+  export interface FetchResponsePartition {
+    readonly partitionIndex: number;
+    readonly errorCode: number;
+    readonly highWatermark: bigint;
+    readonly lastStableOffset: bigint;
+    readonly abortedTransactions?: readonly { readonly producerId: bigint; readonly firstOffset: bigint }[] | null;
+    readonly records?: readonly RecordsBatch[] | null;
+  }
+
   export interface FetchResponse {
-    readonly responses: readonly {
-      readonly topicId: string;
-      readonly partitions: readonly {
-        readonly partitionIndex: number;
-        readonly errorCode: number;
-        readonly highWatermark: bigint;
-        readonly records?: readonly RecordsBatch[] | null;
-      }[];
-    }[];
+    readonly errorCode: number;
+    readonly responses: readonly { readonly topicId: string; readonly partitions: readonly FetchResponsePartition[] }[];
   }
 
   /** The offsets of each topic, by partition. */
@@ -48,11 +60,28 @@ declare module "@platformatic/kafka" {
 
   export class Admin {
     constructor(options: { clientId: string; bootstrapBrokers: readonly string[] });
-    createTopics(options: { topics: readonly string[]; partitions: number; replicas: number }): Promise<unknown>;
+    createTopics(options: {
+      topics: readonly string[];
+      partitions: number;
+      replicas: number;
+      assignments?: readonly { readonly partition: number; readonly brokers: readonly number[] }[];
+      configs?: readonly { readonly name: string; readonly value: string }[];
+    }): Promise<unknown>;
+    deleteRecords(options: {
+      topics: readonly { name: string; partitions: readonly { partition: number; offset: bigint }[] }[];
+    }): Promise<unknown>;
+    describeGroups(options: {
+      groups: readonly string[];
+    }): Promise<ReadonlyMap<string, { readonly state: string; readonly members: ReadonlyMap<string, unknown> }>>;
     close(): Promise<void>;
   }
 
   export const stringSerializers: unique symbol;
+
+  interface SendOptions {
+    readonly compression?: "none" | "gzip" | "snappy" | "lz4" | "zstd";
+    readonly messages: readonly { topic: string; key: string; value: string; partition?: number; timestamp?: bigint }[];
+  }
 
   export class Producer {
     constructor(options: {
@@ -60,22 +89,36 @@ declare module "@platformatic/kafka" {
       bootstrapBrokers: readonly string[];
       serializers: typeof stringSerializers;
       idempotent: boolean;
+      transactionalId?: string;
     });
-    send(options: {
-      compression: "none" | "gzip" | "snappy" | "lz4" | "zstd";
-      messages: readonly { readonly topic: string; readonly key: string; readonly value: string }[];
-    }): Promise<unknown>;
+    send(options: SendOptions): Promise<unknown>;
+    beginTransaction(): Promise<{
+      send(options: SendOptions): Promise<unknown>;
+      commit(): Promise<void>;
+      abort(): Promise<void>;
+    }>;
     close(): Promise<void>;
   }
 
   export class Consumer {
-    constructor(options: { clientId: string; groupId: string; bootstrapBrokers: readonly string[] });
+    constructor(options: {
+      clientId: string;
+      groupId: string;
+      bootstrapBrokers: readonly string[];
+      isolationLevel?: number;
+      retries?: number;
+    });
+    readonly groupId: string;
     /** The ids of a member of a group; each commit carries both. */
     generationId: number;
     memberId: string | null;
+    /** `commit` calls this when Kafka refuses it. */
+    joinGroup(options: object, callback: (error: Error | null) => void): void;
+    clearMetadata(): void;
     metadata(options: {
       topics: readonly string[];
       forceUpdate?: boolean;
+      retries?: number;
     }): Promise<{ readonly topics: ReadonlyMap<string, TopicMetadata> }>;
     fetch(options: {
       node: number;

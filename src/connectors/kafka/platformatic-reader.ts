@@ -3,51 +3,65 @@
  * partition from a task whose tuples are under way.
  */
 /// <reference path="./platformatic-kafka.d.ts" />
-import { Consumer, type FetchResponse, type RecordsBatch } from "@platformatic/kafka";
+import { Consumer, type FetchRequestTopic, type FetchResponse, type MetadataResponse } from "@platformatic/kafka";
+import { messageOf } from "../../base/index.ts";
+import { groupInUse } from "./errors.ts";
+import { parsePartition } from "./fetch-response.ts";
 import {
   type Fetched,
   type KafkaReader,
   type KafkaReaderOptions,
-  type KafkaRecord,
   nameOf,
   type Partition,
+  type PartitionInfo,
   type Place,
 } from "./kafka-reader.ts";
 
 const waitMs = 500;
 const partitionBytes = 1024 * 1024;
 const fetchBytes = 16 * 1024 * 1024;
-/** Kafka's error code OFFSET_OUT_OF_RANGE. */
-const outOfRange = 1;
-/** This bit of a batch's attributes marks a batch without records, for transactions. */
-const isControl = 0x20;
 /** A commit carries these values when the client is no member of the group. */
 const noMember = { generationId: -1, memberId: "" };
 const timestamps = { earliest: -2n, latest: -1n };
+const isolationLevels = { read_uncommitted: 0, read_committed: 1 };
+/** Kafka's error codes for a fetch session that is no longer valid. The package then starts a new one. */
+const sessionErrorCodes: ReadonlySet<number> = new Set([70, 71, 106]);
 
-export function openKafka({ bootstrapServers, topics, groupId, clientId }: KafkaReaderOptions): KafkaReader {
-  const bootstrapBrokers = bootstrapServers.split(",").map((server) => server.trim());
-  const consumer = Object.assign(new Consumer({ clientId, groupId, bootstrapBrokers }), noMember);
-  return new PlatformaticReader(consumer, topics);
+export function openKafka(options: KafkaReaderOptions): KafkaReader {
+  return new PlatformaticReader(options);
+}
+
+/** After a refused commit, @platformatic/kafka 2.15.0 joins the group, and so takes partitions from its members. This client does not. */
+class NonMemberConsumer extends Consumer {
+  override joinGroup(_options: object, callback: (error: Error) => void): void {
+    Object.assign(this, noMember);
+    callback(groupInUse(this.groupId));
+  }
 }
 
 class PlatformaticReader implements KafkaReader {
+  readonly #options: KafkaReaderOptions;
   readonly #consumer: Consumer;
-  readonly #topics: readonly string[];
-  /** True: a broker has said that it no longer leads a partition. */
-  #isStale = false;
+  /** It has connections of its own, so no commit waits behind a fetch. It repeats nothing, so no partition waits for another's error. */
+  readonly #fetcher: Consumer;
+  readonly #topicIds = new Map<string, string>();
 
-  constructor(consumer: Consumer, topics: readonly string[]) {
-    this.#consumer = consumer;
-    this.#topics = topics;
+  constructor(options: KafkaReaderOptions) {
+    const { bootstrapServers, groupId, clientId, isolationLevel } = options;
+    const bootstrapBrokers = bootstrapServers.split(",").map((server) => server.trim());
+    const client = { clientId, groupId, bootstrapBrokers, isolationLevel: isolationLevels[isolationLevel] };
+    this.#options = options;
+    this.#consumer = Object.assign(new NonMemberConsumer(client), noMember);
+    this.#fetcher = new Consumer({ ...client, retries: 0 });
   }
 
-  async partitions(): Promise<readonly Partition[]> {
-    const metadata = await this.#consumer.metadata({ topics: this.#topics, forceUpdate: true });
-    return [...this.#topics].sort().flatMap((topic) => {
-      const count = metadata.topics.get(topic)?.partitionsCount ?? 0;
-      return Array.from({ length: count }, (_, partition) => ({ topic, partition }));
+  /** Asks for each topic alone. For several, the package fails if one is missing, and may name another. */
+  async partitions(): Promise<readonly PartitionInfo[]> {
+    const lists = [...new Set(this.#options.topics)].sort().map(async (topic) => {
+      const leaders = await this.#findLeaders(topic);
+      return leaders.map((leader, partition) => ({ topic, partition, leader: leader < 0 ? null : leader }));
     });
+    return (await Promise.all(lists)).flat();
   }
 
   async committed(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
@@ -58,27 +72,21 @@ class PlatformaticReader implements KafkaReader {
     return byName(await this.#consumer.listCommittedOffsets({ topics }));
   }
 
-  async edges(which: "earliest" | "latest"): Promise<ReadonlyMap<string, number>> {
-    return byName(await this.#consumer.listOffsets({ topics: this.#topics, timestamp: timestamps[which] }));
+  async edges(which: "earliest" | "latest", partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
+    const topics = [...new Set(partitions.map(({ topic }) => topic))];
+    return byName(await this.#consumer.listOffsets({ topics, timestamp: timestamps[which] }));
   }
 
-  async fetch(places: readonly Place[]): Promise<readonly Fetched[]> {
-    const { topics } = await this.#consumer.metadata({ topics: this.#topics, forceUpdate: this.#isStale });
-    this.#isStale = false;
-    const leaderOf = ({ topic, partition }: Place) => topics.get(topic)?.partitions[partition]?.leader ?? -1;
-    const byLeader = Map.groupBy(places, leaderOf);
-    byLeader.delete(-1);
-    const fetched = [...byLeader].map(async ([node, asked]) => {
-      const byTopic = Map.groupBy(asked, ({ topic }) => topics.get(topic)?.id ?? "");
-      const { responses } = await this.#ask(node, byTopic);
-      return responses.flatMap(({ topicId, partitions }) =>
-        partitions.flatMap((answer) => {
-          const place = byTopic.get(topicId)?.find(({ partition }) => partition === answer.partitionIndex);
-          return place === undefined ? [] : this.#taken(place, answer);
-        }),
-      );
-    });
-    return (await Promise.all(fetched)).flat();
+  async fetch(leader: number, places: readonly Place[]): Promise<readonly Fetched[]> {
+    const byTopic = Map.groupBy(places, ({ topic }) => this.#topicIds.get(topic) ?? "");
+    const { responses } = await this.#requestRecords(leader, [...byTopic].map(toRequestTopic));
+    return responses.flatMap(({ topicId, partitions }) =>
+      partitions.flatMap((response) => {
+        const place = byTopic.get(topicId)?.find(({ partition }) => partition === response.partitionIndex);
+        if (place === undefined) return [];
+        return [{ ...place, ...parsePartition(response, place.offset, this.#options.isolationLevel) }];
+      }),
+    );
   }
 
   async commit(places: readonly Place[]): Promise<void> {
@@ -86,59 +94,56 @@ class PlatformaticReader implements KafkaReader {
     await this.#consumer.commit({ offsets });
   }
 
-  close(): Promise<void> {
-    return this.#consumer.close(true);
+  async close(): Promise<void> {
+    await Promise.all([this.#consumer.close(true), this.#fetcher.close(true)]);
   }
 
-  async #ask(node: number, places: ReadonlyMap<string, readonly Place[]>): Promise<FetchResponse> {
-    const topics = [...places].map(([topicId, each]) => ({
-      topicId,
-      partitions: each.map(({ partition, offset }) => ({
-        partition,
-        fetchOffset: BigInt(offset),
-        currentLeaderEpoch: -1,
-        lastFetchedEpoch: -1,
-        partitionMaxBytes: partitionBytes,
-      })),
-    }));
+  /** Returns the broker of each partition, −1 where there is none. A missing topic has no partitions. */
+  async #findLeaders(topic: string): Promise<readonly number[]> {
     try {
-      return await this.#consumer.fetch({ node, maxWaitTime: waitMs, minBytes: 1, maxBytes: fetchBytes, topics });
+      const { topics } = await this.#consumer.metadata({ topics: [topic], forceUpdate: true, retries: 0 });
+      const metadata = topics.get(topic);
+      if (metadata !== undefined) this.#topicIds.set(topic, metadata.id);
+      return metadata?.partitions.map(({ leader }) => leader) ?? [];
     } catch (error) {
-      this.#isStale = true;
-      // The error of one partition comes with the records of the others.
-      const response = (error as { readonly response?: FetchResponse }).response;
-      if (response?.responses === undefined) throw error;
-      return response;
+      // The package gives this error no code of its own.
+      if (messageOf(error).startsWith("Unknown topic ")) return [];
+      // A partition without a leader is an error that comes with the leaders of the others.
+      const metadata = (error as { readonly response?: MetadataResponse }).response?.topics?.[0];
+      if (metadata?.errorCode !== 0) throw error;
+      this.#topicIds.set(topic, metadata.topicId);
+      return metadata.partitions
+        .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
+        .map(({ leaderId }) => leaderId);
     }
   }
 
-  #taken(
-    { topic, partition, offset }: Place,
-    answer: FetchResponse["responses"][number]["partitions"][number],
-  ): Fetched[] {
-    if (answer.errorCode === outOfRange) return [{ topic, partition, records: [], next: null, isAtEnd: false }];
-    if (answer.errorCode !== 0) return [];
-    const batches = answer.records ?? [];
-    const last = batches.at(-1);
-    const next = last === undefined ? offset : Number(last.firstOffset) + last.lastOffsetDelta + 1;
-    const records = batches.flatMap((batch) => recordsOf(batch, offset));
-    return [{ topic, partition, records, next, isAtEnd: next >= Number(answer.highWatermark) }];
+  async #requestRecords(node: number, topics: readonly FetchRequestTopic[]): Promise<FetchResponse> {
+    try {
+      return await this.#fetcher.fetch({ node, maxWaitTime: waitMs, minBytes: 1, maxBytes: fetchBytes, topics });
+    } catch (error) {
+      // The error of one partition comes with the records of the others.
+      const response = (error as { readonly response?: FetchResponse }).response;
+      if (response?.responses !== undefined && (response.errorCode === 0 || sessionErrorCodes.has(response.errorCode)))
+        return response;
+      // The broker may be new, or have a new address.
+      this.#fetcher.clearMetadata();
+      throw error;
+    }
   }
 }
 
-/** A batch may begin before the requested offset. */
-function recordsOf({ firstOffset, attributes, records }: RecordsBatch, from: number): KafkaRecord[] {
-  if ((attributes & isControl) !== 0) return [];
-  const found = records.map(({ offsetDelta, key, value }) => ({
-    offset: Number(firstOffset) + offsetDelta,
-    key: textOf(key),
-    value: textOf(value),
-  }));
-  return found.filter(({ offset }) => offset >= from);
-}
-
-function textOf(bytes: Uint8Array | null): string | null {
-  return bytes === null ? null : Buffer.from(bytes).toString();
+function toRequestTopic([topicId, places]: readonly [string, readonly Place[]]): FetchRequestTopic {
+  return {
+    topicId,
+    partitions: places.map(({ partition, offset }) => ({
+      partition,
+      fetchOffset: BigInt(offset),
+      currentLeaderEpoch: -1,
+      lastFetchedEpoch: -1,
+      partitionMaxBytes: partitionBytes,
+    })),
+  };
 }
 
 /** Leaves out partitions without a known offset, −1. */

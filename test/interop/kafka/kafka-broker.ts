@@ -1,10 +1,12 @@
-/** Runs a real Kafka with one broker and no ZooKeeper, with its data in a folder. Tests kill it and start it again. */
-import { writeFile } from "node:fs/promises";
+/** Runs a real broker of Kafka, alone or with others on a ZooKeeper, with its data in a folder. Tests kill it and start it again. */
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { mavenJars } from "../../../scripts/interop/maven-jars.ts";
-import { freePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
+import { freePort, freePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
 
-const version = "4.1.1";
+const version = "4.4.0";
+/** Kafka 4 no longer uses ZooKeeper. */
+const zooKeeperModeVersion = "3.9.2";
 /** Any id works, as long as it never changes. */
 const clusterId = "MkU3OEVBNTcwNTJENDM2Qg";
 
@@ -21,25 +23,35 @@ export class KafkaBroker implements AsyncDisposable {
   }
 
   static async start(folder: string): Promise<KafkaBroker> {
-    const jars = await mavenJars(`apache-kafka-${version}`, [
-      { group: "org.apache.kafka", artifact: "kafka_2.13", version },
-      { group: "org.slf4j", artifact: "slf4j-simple", version: "1.7.36" },
-    ]);
     const [port = 0, controllerPort = 0] = await freePorts(2);
-    const broker = new KafkaBroker(folder, join(jars, "*"), port);
-    await writeFile(join(folder, "server.properties"), properties(folder, broker.address, controllerPort));
+    const broker = new KafkaBroker(folder, await fetchClassPath(version), port);
+    await broker.#writeConfig(`
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@127.0.0.1:${controllerPort}
+listeners=PLAINTEXT://${broker.address},CONTROLLER://127.0.0.1:${controllerPort}
+controller.listener.names=CONTROLLER
+offsets.topic.replication.factor=1`);
     await using format = broker.#java("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", broker.#config);
     await format.assertExit(0, timeouts.cluster);
-    await broker.startAgain().catch(async (error: unknown) => {
-      await broker.kill();
-      throw error;
-    });
-    return broker;
+    return broker.#startOrKill();
+  }
+
+  /** Starts one of two brokers that keep their metadata in ZooKeeper. */
+  static async startOnZooKeeper(folder: string, id: number, connectString: string): Promise<KafkaBroker> {
+    const broker = new KafkaBroker(folder, await fetchClassPath(zooKeeperModeVersion), await freePort());
+    await broker.#writeConfig(`
+broker.id=${id}
+zookeeper.connect=${connectString}
+zookeeper.connection.timeout.ms=${timeouts.command}
+listeners=PLAINTEXT://${broker.address}
+offsets.topic.replication.factor=2`);
+    return broker.#startOrKill();
   }
 
   async startAgain(): Promise<void> {
     this.#process = this.#java("kafka.Kafka", this.#config);
-    await this.#process.line(/Kafka Server started/, timeouts.cluster);
+    await this.#process.line(/Kafka Server started|\[KafkaServer id=\d+\] started/, timeouts.cluster);
   }
 
   /** Sends SIGKILL. */
@@ -55,24 +67,42 @@ export class KafkaBroker implements AsyncDisposable {
     return join(this.#folder, "server.properties");
   }
 
+  async #startOrKill(): Promise<this> {
+    await this.startAgain().catch(async (error: unknown) => {
+      await this.kill();
+      throw error;
+    });
+    return this;
+  }
+
+  async #writeConfig(lines: string): Promise<void> {
+    await mkdir(this.#folder, { recursive: true });
+    await writeFile(
+      this.#config,
+      `${lines}
+advertised.listeners=PLAINTEXT://${this.address}
+log.dirs=${join(this.#folder, "logs")}
+offsets.topic.num.partitions=1
+transaction.state.log.replication.factor=1
+transaction.state.log.min.isr=1
+transaction.state.log.num.partitions=1
+group.initial.rebalance.delay.ms=0
+log.segment.bytes=1048576
+log.retention.check.interval.ms=1000
+log.segment.delete.delay.ms=100
+`,
+    );
+  }
+
   #java(...words: string[]): RunningProcess {
     return startProcess("java", ["-Xmx512m", "-cp", this.#classPath, ...words]);
   }
 }
 
-function properties(folder: string, address: string, controllerPort: number): string {
-  return `
-process.roles=broker,controller
-node.id=1
-controller.quorum.voters=1@127.0.0.1:${controllerPort}
-listeners=PLAINTEXT://${address},CONTROLLER://127.0.0.1:${controllerPort}
-advertised.listeners=PLAINTEXT://${address}
-controller.listener.names=CONTROLLER
-log.dirs=${join(folder, "logs")}
-offsets.topic.replication.factor=1
-offsets.topic.num.partitions=1
-log.segment.bytes=1048576
-log.retention.check.interval.ms=1000
-log.segment.delete.delay.ms=100
-`;
+async function fetchClassPath(kafkaVersion: string): Promise<string> {
+  const jars = await mavenJars(`apache-kafka-${kafkaVersion}`, [
+    { group: "org.apache.kafka", artifact: "kafka_2.13", version: kafkaVersion },
+    { group: "org.slf4j", artifact: "slf4j-simple", version: "1.7.36" },
+  ]);
+  return join(jars, "*");
 }

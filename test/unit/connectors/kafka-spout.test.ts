@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "../../../src/base/index.ts";
-import { TopologyBuilder } from "../../../src/index.ts";
+import { KafkaSpout, type KafkaSpoutConfig, TopologyBuilder } from "../../../src/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
-import { VirtualCluster } from "../../kit/virtual-cluster.ts";
-import { records, spoutOf, Topic } from "./made-up-topic.ts";
+import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
+import { idleFetchMs, records, spoutOf, Topic } from "./made-up-topic.ts";
 
 /** Starts a topology that records its tuples. `ack` decides whether a tuple is acked, or neither acked nor failed. */
 async function begin(
@@ -67,6 +67,8 @@ describe("KafkaSpout, with a made-up Kafka", () => {
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual(values, ["a0", "a1", "a2", "a50", "a51"]);
     assert.deepEqual([...topic.committed], [["t-0", 52]]);
+    assert.equal(cluster.errors.length, 1);
+    assert.match(cluster.errors[0]?.message ?? "", /deleted the offsets 3 to 49 of t-0/);
   });
 
   it("remembers at once where it began with the latest", async () => {
@@ -86,5 +88,61 @@ describe("KafkaSpout, with a made-up Kafka", () => {
     await cluster.until(() => values.length === 2, "both");
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual(values.toSorted(), ["a0", "b0"]);
+  });
+
+  it("replays a record that always fails 12 times in 15 s, as storm-kafka-client 2.8.3 does, and is not at its end meanwhile", async () => {
+    let [emits, isBroken] = [0, true];
+    const { cluster, values, running } = await begin(new Topic(records([0], "a")), 1, () => ++emits > 0 && !isBroken);
+    await cluster.finish(pause(cluster.runtime.timers, 15_000), "a while");
+    assert.equal(emits - 1, 12);
+    isBroken = false;
+    await cluster.finish(running.waitForCompletion(), "the end of the topic");
+    assert.deepEqual(values, ["a0"]);
+    await cluster.finish(running.kill(), "the end");
+  });
+
+  it("does not wait for an idle broker while another has records", async () => {
+    const fetches = 100;
+    const offsets = Array.from({ length: 3 * fetches }, (_, index) => index);
+    const topic = new Topic(records(offsets, "a"), []);
+    topic.leaders.push(1, 2);
+    const { cluster, values, running } = await begin(topic, 1, () => true);
+    await cluster.until(() => values.length === offsets.length, "all records", (fetches * idleFetchMs) / 10);
+    await cluster.finish(running.kill(), "the end");
+  });
+
+  it("emits each record once while its partition moves between brokers", async () => {
+    const offsets = Array.from({ length: 3000 }, (_, index) => index);
+    const topic = new Topic(records(offsets, "a"));
+    const { cluster, values, running } = await begin(topic, 1, () => true);
+    for (const leader of [2, null, 1, 3]) {
+      topic.leaders[0] = leader;
+      await cluster.finish(pause(cluster.runtime.timers, 3000), "a while");
+    }
+    await cluster.finish(running.waitForCompletion(), "the end of the topic");
+    await cluster.finish(running.kill(), "the end");
+    assert.deepEqual(
+      values,
+      offsets.map((offset) => `a${offset}`),
+    );
+  });
+
+  it("logs once that an open transaction holds a partition back", async (context) => {
+    const topic = new Topic(records([0, 1, 2], "a"));
+    topic.stableOffset = 2;
+    const { cluster, values, running } = await begin(topic, 1, () => true);
+    const warnings: string[] = [];
+    context.mock.method(cluster.runtime.log, "warn", (text: string) => warnings.push(text));
+    await cluster.finish(pause(cluster.runtime.timers, 30_000), "a while");
+    assert.deepEqual(values, ["a0", "a1"]);
+    assert.equal(warnings.length, 1);
+    assert.match(warnings.join(), /t-0 has waited at offset 2 .* transaction is still open/);
+    await cluster.finish(running.kill(), "the end");
+  });
+
+  it("refuses an option that it does not know, instead of taking the default", () => {
+    const config = { bootstrapServers: "none", topics: ["t"], groupId: "g" };
+    for (const option of [{ isolationLevel: "READ_COMMITTED" }, { firstPollOffsetStrategy: "LATEST" }])
+      assert.throws(() => new KafkaSpout({ ...config, ...option } as KafkaSpoutConfig), withCode("SL-KAFKA-CONFIG"));
   });
 });

@@ -5,10 +5,14 @@ import {
   type KafkaReader,
   type KafkaRecord,
   nameOf,
-  type Partition,
+  type PartitionInfo,
   type Place,
 } from "../../../src/connectors/kafka/kafka-reader.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
+
+/** A broker without records answers after this time. */
+export const idleFetchMs = 500;
+const notLeader = { kind: "refused", errorCode: 6 } as const;
 
 /** A topic in memory; its reader sees at most three records at a time. */
 export class Topic {
@@ -18,6 +22,10 @@ export class Topic {
   /** The first offset that was not removed. */
   firstOffset = 0;
   isAway = false;
+  /** The broker of each partition. Default: 1. */
+  readonly leaders: (number | null)[] = [];
+  /** An open transaction holds back the records from this offset on. */
+  stableOffset = Number.POSITIVE_INFINITY;
 
   constructor(...partitions: [offset: number, value: string][][]) {
     this.partitions = partitions;
@@ -29,14 +37,25 @@ export class Topic {
       if (this.isAway) throw new Error("away");
       return look();
     };
-    const all = (): readonly Partition[] => this.partitions.map((_, partition) => ({ topic: "t", partition }));
+    const all = (): readonly PartitionInfo[] =>
+      this.partitions.map((_, partition) => {
+        const { [partition]: leader = 1 } = this.leaders;
+        return { topic: "t", partition, leader };
+      });
     const edges = (offsetOf: (partition: number) => number) =>
       new Map(all().map((each) => [nameOf(each), offsetOf(each.partition)]));
     return {
       partitions: () => answer(all),
       committed: () => answer(() => new Map(this.committed)),
       edges: (which) => answer(() => edges(which === "earliest" ? () => this.firstOffset : (each) => this.endOf(each))),
-      fetch: (places) => answer(() => places.map((place) => this.fetched(place))),
+      fetch: async (leader, places) => {
+        if (places.every(({ partition, offset }) => offset >= this.endOf(partition)))
+          await pause(runtime.timers, idleFetchMs);
+        const isLeader = ({ partition }: Place) => all()[partition]?.leader === leader;
+        return answer(() =>
+          places.map((place) => (isLeader(place) ? this.fetched(place) : { ...place, ...notLeader })),
+        );
+      },
       commit: (places) =>
         answer(() => {
           for (const place of places) this.committed.set(nameOf(place), place.offset);
@@ -50,13 +69,14 @@ export class Topic {
   }
 
   private fetched({ topic, partition, offset }: Place): Fetched {
-    if (offset < this.firstOffset) return { topic, partition, records: [], next: null, isAtEnd: false };
+    if (offset < this.firstOffset) return { topic, partition, offset, kind: "out of range" };
     const records = (this.partitions[partition] ?? [])
-      .filter(([each]) => each >= offset)
+      .filter(([each]) => each >= offset && each < this.stableOffset)
       .slice(0, 3)
       .map(([each, value]): KafkaRecord => ({ offset: each, key: null, value }));
     const next = (records.at(-1)?.offset ?? offset - 1) + 1;
-    return { topic, partition, records, next, isAtEnd: next >= this.endOf(partition) };
+    const isAtEnd = next >= this.endOf(partition);
+    return { topic, partition, offset, kind: "records", records, next, isAtEnd, isBlocked: next >= this.stableOffset };
   }
 }
 

@@ -1,0 +1,71 @@
+/** What the tests of Kafka do beside the spout: they create topics, send records, and collect what a spout emits and reports. */
+import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
+import { KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
+import { deadline, eventually, timeouts } from "../../kit/index.ts";
+import { basicBolt } from "../../kit/scripted-components.ts";
+
+export function createClientOptions(bootstrapServers: string) {
+  return {
+    clientId: "test",
+    bootstrapBrokers: bootstrapServers.split(","),
+    timeout: timeouts.largeCluster,
+    retries: timeouts.command / 1000,
+  };
+}
+
+export async function withAdmin<T>(bootstrapServers: string, body: (admin: Admin) => Promise<T>): Promise<T> {
+  const admin = new Admin(createClientOptions(bootstrapServers));
+  try {
+    return await body(admin);
+  } finally {
+    await admin.close();
+  }
+}
+
+export async function withProducer(
+  bootstrapServers: string,
+  body: (producer: Producer) => Promise<unknown>,
+): Promise<void> {
+  const producer = new Producer({
+    ...createClientOptions(bootstrapServers),
+    serializers: stringSerializers,
+    idempotent: true,
+  });
+  try {
+    await body(producer);
+  } finally {
+    await producer.close();
+  }
+}
+
+export function toMessages(topic: string, partition: number, values: readonly string[]) {
+  return { messages: values.map((value) => ({ topic, partition, key: "", value })) };
+}
+
+/** Runs a KafkaSpout on a LocalCluster. `waitForEnd` rejects if the spout does not open. */
+export async function startSpout(config: KafkaSpoutConfig) {
+  const [values, errors]: [string[], string[]] = [[], []];
+  const builder = new TopologyBuilder();
+  builder.setSpout("records", new KafkaSpout({ offsetCommitPeriodMs: 200, ...config }));
+  const collect = basicBolt({ execute: (tuple) => void values.push(tuple.getStringByField("value")) });
+  builder.setBolt("collect", collect).shuffleGrouping("records");
+  const cluster = new LocalCluster({ onError: ({ message }) => errors.push(message) });
+  const running = await cluster.submitTopology("read", {}, builder.createTopology());
+  return {
+    values,
+    errors,
+    waitForEnd: () => deadline(running.waitForCompletion(), timeouts.cluster, "the end of the topics"),
+    waitForValue: (value: string) =>
+      eventually(() => values.includes(value) || undefined, timeouts.cluster, value).catch((cause: unknown) => {
+        throw new Error(`${value} did not come; the spout reported: ${errors.join("; ")}`, { cause });
+      }),
+    [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
+  };
+}
+
+/** Reads the topics to their end, and commits. */
+export async function readToEnd(config: KafkaSpoutConfig): Promise<{ values: string[]; errors: string[] }> {
+  await using spout = await startSpout(config);
+  await spout.waitForEnd();
+  return { values: spout.values.toSorted(), errors: spout.errors };
+}

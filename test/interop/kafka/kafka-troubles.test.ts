@@ -1,0 +1,175 @@
+/** KafkaSpout beside transactions, other consumers, missing topics and deleted records: Kafka 4.4.0, @platformatic/kafka 2.15.0. */
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import { Consumer } from "@platformatic/kafka";
+import { kafkaLag } from "../../../src/connectors/index.ts";
+import { lagConf } from "../../../src/connectors/kafka/offset-lag.ts";
+import type { KafkaSpoutConfig } from "../../../src/index.ts";
+import { runtime } from "../../contract/zookeeper/world.ts";
+import { assertFirstError } from "../../e2e/first-error.ts";
+import { eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { KafkaBroker } from "./kafka-broker.ts";
+import { createClientOptions, readToEnd, startSpout, toMessages, withAdmin, withProducer } from "./kafka-clients.ts";
+
+const resources = new AsyncDisposableStack();
+let servers = "";
+
+/** Creates a topic with these values in its partitions. Returns the config of a spout whose group has the topic's name. */
+async function createTopic(topic: string, ...partitions: (readonly string[])[]): Promise<KafkaSpoutConfig> {
+  await withAdmin(servers, (admin) =>
+    admin.createTopics({ topics: [topic], partitions: partitions.length, replicas: 1 }),
+  );
+  for (const [partition, values] of partitions.entries()) if (values.length > 0) await send(topic, partition, values);
+  return { bootstrapServers: servers, topics: [topic], groupId: topic };
+}
+
+function send(topic: string, partition: number, values: readonly string[]): Promise<void> {
+  return withProducer(servers, (producer) => producer.send(toMessages(topic, partition, values)));
+}
+
+function deleteRecords(name: string, partition: number, offset: bigint): Promise<unknown> {
+  return withAdmin(servers, (admin) =>
+    admin.deleteRecords({ topics: [{ name, partitions: [{ partition, offset }] }] }),
+  );
+}
+
+function readLags(config: KafkaSpoutConfig): Promise<number[]> {
+  const read = async () => {
+    const lag = await kafkaLag(runtime, lagConf(config));
+    if (lag !== null && "spoutLagResult" in lag)
+      return Object.values(lag.spoutLagResult).flatMap((topic) => Object.values(topic).map((each) => each.lag));
+    // On a busy machine the broker can be too slow.
+    assert.match(lag?.errorInfo ?? "", /did not answer within/);
+    return undefined;
+  };
+  return eventually(read, timeouts.cluster, "the lag");
+}
+
+async function joinGroup(groupId: string) {
+  const consumer = new Consumer({ ...createClientOptions(servers), groupId });
+  await new Promise((resolve, reject) => consumer.joinGroup({}, (error) => (error ? reject(error) : resolve(null))));
+  return { [Symbol.asyncDispose]: () => consumer.close(true) };
+}
+
+async function assertOneMember(groupId: string): Promise<void> {
+  const group = (await withAdmin(servers, (admin) => admin.describeGroups({ groups: [groupId] }))).get(groupId);
+  assert.deepEqual([group?.state.toLowerCase(), group?.members.size], ["stable", 1]);
+}
+
+describe("KafkaSpout in trouble", { skip: interopSkipped }, () => {
+  before(async () => {
+    const folder = resources.use(await temporaryDirectory());
+    servers = resources.use(await KafkaBroker.start(folder.path)).address;
+  });
+  after(() => resources.disposeAsync());
+
+  it("reads an open transaction unless it is read_committed, and its lag counts that transaction", async () => {
+    const config = await createTopic("open", ["before"]);
+    await withProducer(servers, async (producer) => {
+      const transaction = await producer.beginTransaction();
+      await transaction.send(toMessages("open", 0, ["inside 1", "inside 2"]));
+      assert.deepEqual(await readLags(config), [3]);
+      assert.deepEqual((await readToEnd(config)).values, ["before", "inside 1", "inside 2"]);
+      await using spout = await startSpout({ ...config, groupId: "open-committed", isolationLevel: "read_committed" });
+      await spout.waitForValue("before");
+      await transaction.abort();
+      await send("open", 0, ["after"]);
+      await spout.waitForValue("after");
+      assert.deepEqual(spout.values, ["before", "after"]);
+    });
+  });
+
+  it("reports deleted records, and emits no aborted record of another partition in the same response", async () => {
+    const config = { ...(await createTopic("mixed", [], [])), isolationLevel: "read_committed" } as const;
+    await readToEnd(config);
+    await send("mixed", 0, ["lost 0", "lost 1", "kept"]);
+    await deleteRecords("mixed", 0, 2n);
+    await withProducer(servers, async (producer) => {
+      for (const [index, end] of (["commit", "abort", "commit", "abort"] as const).entries()) {
+        const transaction = await producer.beginTransaction();
+        await transaction.send(toMessages("mixed", 1, [`${end} ${index}`]));
+        await transaction[end]();
+      }
+    });
+    // Kafka writes the marker of a transaction after its response.
+    await eventually(async () => (await readLags(config))[1] === 8 || undefined, timeouts.command, "the last marker");
+    const { values, errors } = await readToEnd(config);
+    assert.deepEqual(values, ["commit 0", "commit 2", "kept"]);
+    assert.equal(errors.length, 1);
+    assert.match(errors.join(), /deleted the offsets 0 to 1 of mixed-0/);
+  });
+
+  it("counts the records that exist as the lag of a partition without a commit", async () => {
+    const config = await createTopic("new", ["a", "b", "c"], [], ["a", "b", "c"]);
+    await deleteRecords("new", 2, 2n);
+    assert.deepEqual(await readLags(config), [3, 0, 1]);
+  });
+
+  it("does not start in a group that is in use, and does not join it", async () => {
+    const config = await createTopic("taken", ["a"]);
+    await using _member = await joinGroup("taken");
+    await assert.rejects(readToEnd(config), { message: /other consumers use the group taken/ });
+    await assertOneMember("taken");
+  });
+
+  it("reports a consumer that joins its group later, and commits again when that has left", async () => {
+    const config = await createTopic("shared", ["a"]);
+    await using spout = await startSpout(config);
+    {
+      await using _member = await joinGroup("shared");
+      await send("shared", 0, ["b"]);
+      await eventually(() => spout.errors[0], timeouts.command, "the error");
+      await assertOneMember("shared");
+    }
+    await eventually(async () => (await readLags(config))[0] === 0 || undefined, timeouts.command, "the commit");
+    assert.equal(spout.errors.length, 1);
+    assert.match(spout.errors.join(), /other consumers use the group shared/);
+  });
+
+  it("names a missing topic, reads the others, and reads it too once it exists", async () => {
+    const config = await createTopic("a-present", ["present"]);
+    await using spout = await startSpout({ ...config, topics: ["a-present", "z-late"] });
+    await spout.waitForValue("present");
+    await createTopic("z-late", ["late"]);
+    await spout.waitForValue("late");
+    assert.deepEqual(spout.values, ["present", "late"]);
+    assert.equal(spout.errors.length, 1);
+    assert.match(spout.errors.join(), /has no topic z-late\./);
+  });
+
+  it("does not start without any of its topics", async () => {
+    const config = { bootstrapServers: servers, topics: ["misspelt"], groupId: "misspelt" };
+    await assert.rejects(readToEnd(config), { message: /has no topic misspelt\./ });
+  });
+
+  it("leaves the error of the user's bolt the error of a local run", async () => {
+    await assertFirstError(`const builder = new lab.TopologyBuilder();
+  builder.setSpout("records", new lab.KafkaSpout(${JSON.stringify(await createTopic("broken", ["a"]))}));
+  builder.setBolt("broken", new Broken()).shuffleGrouping("records");
+  const topology = builder.createTopology();`);
+  });
+
+  // The spout emits no time. Whoever adds one must take maxTimestamp for such a batch: the package adds a delta to firstTimestamp.
+  it("finds the broker's time of a topic with LogAppendTime only in a batch's maxTimestamp", async () => {
+    const configs = [{ name: "message.timestamp.type", value: "LogAppendTime" }];
+    await withAdmin(servers, (admin) => admin.createTopics({ topics: ["timed"], partitions: 1, replicas: 1, configs }));
+    const messages = [{ topic: "timed", key: "", value: "", timestamp: 1000n }];
+    await withProducer(servers, (producer) => producer.send({ messages }));
+    const consumer = new Consumer({ ...createClientOptions(servers), groupId: "timed" });
+    resources.defer(() => consumer.close(true));
+    const topicId = (await consumer.metadata({ topics: ["timed"] })).topics.get("timed")?.id ?? "";
+    const first = {
+      partition: 0,
+      fetchOffset: 0n,
+      currentLeaderEpoch: -1,
+      lastFetchedEpoch: -1,
+      partitionMaxBytes: 1024,
+    };
+    const topics = [{ topicId, partitions: [first] }];
+    const { responses } = await consumer.fetch({ node: 1, maxWaitTime: 0, minBytes: 1, maxBytes: 1024, topics });
+    const batch = responses[0]?.partitions[0]?.records?.[0];
+    assert.equal(batch?.firstTimestamp, 1000n);
+    assert.ok(batch.maxTimestamp > Date.UTC(2020, 0));
+  });
+});
