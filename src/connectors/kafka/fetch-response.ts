@@ -1,7 +1,21 @@
 /** Turns one partition of Kafka's fetch response into records. Source: the documentation of Kafka's record batches, and KIP-98. */
-/// <reference path="./platformatic-kafka.d.ts" />
-import type { FetchResponsePartition, RecordsBatch } from "@platformatic/kafka";
 import type { FetchResult, IsolationLevel, KafkaRecord } from "./kafka-reader.ts";
+
+interface RecordsBatch {
+  readonly firstOffset: bigint;
+  readonly lastOffsetDelta: number;
+  readonly attributes: number;
+  readonly producerId: bigint;
+  readonly records: readonly { offsetDelta: number; key: Uint8Array | null; value: Uint8Array | null }[];
+}
+
+interface FetchResponsePartition {
+  readonly errorCode: number;
+  readonly highWatermark: bigint;
+  readonly lastStableOffset: bigint;
+  readonly abortedTransactions?: readonly { producerId: bigint; firstOffset: bigint }[] | null;
+  readonly records?: readonly RecordsBatch[] | null;
+}
 
 /** Kafka's error code OFFSET_OUT_OF_RANGE. */
 const outOfRange = 1;

@@ -253,7 +253,7 @@ export class FollowedTopics {
     }
   }
 
-  /** By default, it commits the partitions that have advanced. */
+  /** The default sources are the partitions that have advanced. */
   private async commit(
     sources = [...this.partitions.values()].filter(({ acked, committed }) => acked.position !== committed),
   ): Promise<void> {

@@ -1,4 +1,4 @@
-/** A stateful bolt in a Redis that holds the keys of storm-redis 2.8.3: `COMPONENT-TASK` for the values, `COMPONENT-TASK$txid` beside it. */
+/** A stateful bolt in a Redis that holds the keys of storm-redis 2.8.3: `COMPONENT-TASK` and `COMPONENT-TASK$txid`. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {

@@ -3,8 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
 import { kafkaLag } from "../../../src/connectors/index.ts";
-import { lagConf } from "../../../src/connectors/kafka/offset-lag.ts";
-import type { KafkaSpoutConfig } from "../../../src/index.ts";
+import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { assertFirstError } from "../../e2e/first-error.ts";
 import { eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
@@ -36,7 +35,7 @@ function deleteRecords(name: string, partition: number, offset: bigint): Promise
 
 function readLags(config: KafkaSpoutConfig): Promise<number[]> {
   const read = async () => {
-    const lag = await kafkaLag(runtime, lagConf(config));
+    const lag = await kafkaLag(runtime, new KafkaSpout(config).getComponentConfiguration());
     if (lag !== null && "spoutLagResult" in lag)
       return Object.values(lag.spoutLagResult).flatMap((topic) => Object.values(topic).map((each) => each.lag));
     // On a busy machine the broker can be too slow.

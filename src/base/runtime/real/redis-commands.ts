@@ -1,15 +1,21 @@
 /** The exchanges with Redis that take more than one command, and what its error replies mean. They need Redis 6.0, and no scripts. */
 
-import type { Redis } from "ioredis";
 import type { Statement } from "../runtime.ts";
 
-/** One SCAN looks at about so many keys, which takes Redis about a millisecond. */
+/** One SCAN looks at about so many keys, which takes Redis a few milliseconds. */
 const scanPageKeys = 2000;
 /** Redis 6 takes at most 1,048,576 arguments in one command. */
 const mgetKeysMax = 10_000;
 
 /** The outcome of one command of a transaction that Redis has executed. */
 export type CommandResult = readonly [error: Error | null, reply: unknown];
+
+/** The part of a connection that this file uses. */
+interface Redis {
+  multi(): { call(name: string, ...args: (string | Buffer)[]): unknown; exec(): Promise<CommandResult[] | null> };
+  scan(cursor: string, match: "MATCH", pattern: string, count: "COUNT", keys: number): Promise<[string, string[]]>;
+  info(section: string): Promise<string>;
+}
 
 /** Returns null if a watched key has changed, so that nothing was executed. Rejects with an error reply if Redis discards all commands. */
 export function executeTransaction(redis: Redis, commands: readonly Statement[]): Promise<CommandResult[] | null> {
