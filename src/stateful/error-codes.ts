@@ -35,6 +35,15 @@ export const statefulErrorCodes: ErrorCodes = {
       hint: "把文件放回去。或者终止 topology 并重新提交，从头开始。",
     },
   },
+  "SL-STATEFUL-FOREIGN": {
+    meaning:
+      "A bolt starts with an empty state, although Apache Storm's storm-redis has saved one for a bolt of that name.",
+    hint: "To continue with that state, submit the Java topology that wrote it.",
+    zh: {
+      meaning: "bolt 从空状态开始，但 Apache Storm 的 storm-redis 为同名的 bolt 保存过状态。",
+      hint: "要接着使用那个状态，请提交写入它的 Java topology。",
+    },
+  },
   "SL-STATEFUL-PROVIDER": {
     meaning: "`topology.state.provider` or its config names no place where states can be kept.",
     hint: "Set it to memory, sqlite or redis.",
