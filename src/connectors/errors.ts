@@ -26,7 +26,9 @@ export function noFiles(pattern: string): StormLabError {
       zh: "文件还不存在，或只在另一台机器上；FileSpout 会继续查找。",
     },
     hint: {
-      en: "If the file exists, check the path: a relative path begins in the folder where you submitted the topology. If only one host has the file, name it in storm-lab.topology.host.",
+      en:
+        "If the file exists, check the path: a relative path begins in the folder where you submitted the topology. " +
+        "If only one host has the file, name it in storm-lab.topology.host.",
       zh: "如果文件存在，请检查路径：相对路径从提交 topology 的文件夹算起。如果只有一台主机有这个文件，请在 storm-lab.topology.host 中指定它。",
     },
   });

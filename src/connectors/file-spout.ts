@@ -17,6 +17,7 @@ import { requireFilesHost } from "./files/files-host.ts";
 import type { FollowedFile } from "./files/followed-file.ts";
 import { FollowedFiles, type ReadLines } from "./files/followed-files.ts";
 import type { Line } from "./files/lines.ts";
+import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
 /** When nothing is left to read, the files are checked again after this time. */
@@ -25,6 +26,7 @@ const lookAgainMs = 100;
 class Emitted {
   readonly file: FollowedFile;
   readonly line: Line;
+  failures = 0;
 
   constructor(file: FollowedFile, line: Line) {
     this.file = file;
@@ -44,9 +46,9 @@ class Emitted {
  * Emits `line` and `file`, its path, for each line of the files that a pattern names: a folder, a path, or one with `*` and `?`.
  *
  * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all machines have. Renamed
- * files are read to their end, and new ones are found within a second. A failed line is emitted again. ZooKeeper keeps how far all lines
- * are acked, under the names of topology and spout. A restarted worker, or a topology that is submitted again, continues there. `storm-lab
- * local` ends when every file is read. If a task comes to a host without these files, the whole topology moves back to the one that has them.
+ * files are read to their end, and new ones are found within a second. A failed line is emitted again, ever less often. ZooKeeper keeps
+ * how far all lines are acked, under the names of topology and spout. A restarted worker, or a topology that is submitted again, continues
+ * there. `storm-lab local` ends when every file is read. If a task comes to a host without these files, the whole topology moves back.
  *
  * @example
  * new TopologyBuilder().setSpout("lines", new FileSpout("/var/log/nginx/access.log*"), 2);
@@ -56,6 +58,7 @@ export class FileSpout extends BaseRichSpout {
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
   private files!: FollowedFiles;
+  private backoff!: RetryBackoff;
   private read: ReadLines | null = null;
   private nextLine = 0;
   private readonly unacked = new Unacked<Emitted>();
@@ -75,6 +78,7 @@ export class FileSpout extends BaseRichSpout {
     this.context = systemContext(context);
     this.collector = collector;
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
+    this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
     const offsets = new FileOffsets(this.state, `files/${context.topologyName}/${thisComponentId}`, this.context.host);
     const kept = await offsets.load();
@@ -85,7 +89,7 @@ export class FileSpout extends BaseRichSpout {
       offsets,
       isMine: (inode) => BigInt(inode) % tasks === BigInt(thisTaskIndex),
     });
-    this.context.atFailure(() => this.files.close());
+    this.context.atFailure(() => this.close());
     const isAnyThere = await this.files.begin(kept);
     if (!isAnyThere && thisTaskIndex === 0) collector.reportError(noFiles(this.pattern));
   }
@@ -110,10 +114,15 @@ export class FileSpout extends BaseRichSpout {
   }
 
   override fail(messageId: unknown): void {
-    this.unacked.fail(messageId as Emitted);
+    const emitted = messageId as Emitted;
+    this.backoff.schedule(++emitted.failures, () => {
+      this.unacked.fail(emitted);
+      this.context.rouse();
+    });
   }
 
   override close(): Promise<void> {
+    this.backoff.cancel();
     return this.files.close();
   }
 
@@ -138,6 +147,6 @@ export class FileSpout extends BaseRichSpout {
     }
     this.read = null;
     this.nextLookMs = clock.monotonicMs() + lookAgainMs;
-    if (next === "read") this.collector.exhausted();
+    if (next === "read" && this.backoff.isEmpty) this.collector.exhausted();
   }
 }

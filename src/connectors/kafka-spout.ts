@@ -13,7 +13,7 @@ import { invalidOption, kafkaAway } from "./kafka/errors.ts";
 import { type FetchedRecord, type FirstPollOffsetStrategy, FollowedTopics } from "./kafka/followed-topics.ts";
 import { type IsolationLevel, type KafkaReader, type KafkaReaderOptions, nameOf } from "./kafka/kafka-reader.ts";
 import { lagConf } from "./kafka/offset-lag.ts";
-import { RetryBackoff } from "./kafka/retry-backoff.ts";
+import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
 /** Where a KafkaSpout reads, and how it keeps its progress. */

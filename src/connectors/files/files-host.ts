@@ -5,7 +5,7 @@ import { findRenamed, openFound } from "./found-files.ts";
 import { markAt } from "./lines.ts";
 
 /**
- * `offsets`: by inode. Of the files that another host has read, at least one must be here, as in a shared folder. A copy is not the same
+ * `offsets`: by inode. At least one file that another host has read must be here, as in a shared folder. A copy is not the same
  * file: it has another inode, and nobody writes to it. Throws SL-DATA-ELSEWHERE.
  */
 export async function requireFilesHost(context: SystemContext, offsets: ReadonlyMap<string, Offset>): Promise<void> {

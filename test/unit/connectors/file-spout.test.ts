@@ -66,6 +66,17 @@ class Reading {
 }
 
 describe("FileSpout", () => {
+  it("replays a line that keeps failing ever less often, and ends only when it is acked", async () => {
+    const reading = new Reading();
+    await reading.write("a.log", "bad\ngood\n");
+    reading.failures.set("bad", 14);
+    await reading.begin("/logs");
+    await reading.wait(5000);
+    assert.deepEqual(reading.lines, ["good"]);
+    await reading.end();
+    assert.deepEqual(reading.lines, ["good", "bad"]);
+  });
+
   it("ends a local run when every file is read, a last line without an end included", async () => {
     const reading = new Reading();
     await reading.write("a.txt", "one\ntwo\n\n");

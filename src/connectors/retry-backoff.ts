@@ -1,5 +1,5 @@
 /** Delays the replays of a record that keeps failing. Source of the delays: the default retry service of storm-kafka-client 2.8.3. */
-import type { Timer, Timers } from "../../base/index.ts";
+import type { Timer, Timers } from "../base/index.ts";
 
 const basePeriodMs = 2;
 const delayMsMax = 10_000;
