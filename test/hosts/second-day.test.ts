@@ -15,7 +15,7 @@ import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { seeds } from "../kit/seeds.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
-import { Outages, outageNames, smallDisks } from "./second-day/outages.ts";
+import { clock, Outages, outageNames, smallDisks } from "./second-day/outages.ts";
 import { type NamedHosts, startNamedHosts } from "./steering.ts";
 
 const pauseMs = Number(process.env.STORM_LAB_PAUSE_SECONDS ?? 15) * 1000;
@@ -48,7 +48,7 @@ describe("two word counts on the second day of three hosts", { skip: hostsSkippe
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  /** Waits until no total is below the truth, Java acks again, and `status` finds all workers. It may not be green while one stands still. */
+  /** Waits until no total is below the truth, Java acks again, and all workers run. `status` may not be green while nothing flows. */
   async function waitUntilCounted(): Promise<void> {
     await acked.look();
     const wanted = acked.sentences.size + 2 * javaPerSecond;
@@ -60,8 +60,8 @@ describe("two word counts on the second day of three hosts", { skip: hostsSkippe
       status = await outages.run("status");
       await acked.look();
       const flows = file.compare().missing === 0 && acked.sentences.size >= wanted;
-      greenSinceMs = status.includes("✗") ? null : (greenSinceMs ?? performance.now());
-      const greenMs = performance.now() - (greenSinceMs ?? performance.now());
+      greenSinceMs = status.includes("✗") ? null : (greenSinceMs ?? clock.monotonicMs());
+      const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
       assert.ok(flows || greenMs < timeouts.process, `status is green, but no tuple flows:\n${status}`);
       return (flows && !/no worker|offers no slots|Not enough/.test(status)) || undefined;
     };
@@ -77,12 +77,12 @@ describe("two word counts on the second day of three hosts", { skip: hostsSkippe
       const name = must(left.splice(random.below(left.length), 1)[0], "an outage");
       const index = random.below(3);
       it(`loses nothing through ${name} (seed ${seed}, node${index + 1})`, async (context) => {
-        const startMs = performance.now();
+        const startMs = clock.monotonicMs();
         file.append(linesInBatch);
         const check = await outages.cause(name, must(lab.hosts[index], "a host"));
         await waitUntilCounted();
         await check();
-        const seconds = Math.round((performance.now() - startMs) / 1000);
+        const seconds = Math.round((clock.monotonicMs() - startMs) / 1000);
         context.diagnostic(`${name}: ${seconds} s; ${file.compare().surplus} words are counted twice by now`);
       });
     }

@@ -1,10 +1,10 @@
-/** Measures for how long a spout's tuples have only failed. Storm's shortest window of statistics, ten minutes, would show that too late. */
+/** Measures for how long a spout's tuples have only failed. Storm's shortest window, ten minutes, would show that too late. */
 import type { ExecutorInfo, ExecutorStats } from "../../wire/thrift/index.ts";
 
 type Entry = readonly [ExecutorInfo, ExecutorStats];
 
 export class FailingSpouts {
-  /** By first task. `sinceMs`: when the first failure after the last ack was seen. */
+  /** The key is an executor's first task. `sinceMs`: when the first failure after the last ack was seen. */
   readonly #last = new Map<number, { acked: number; failed: number; sinceMs: number | null }>();
 
   /** Returns the statistics with `failing_secs` for each spout that has had a failure and no ack since. */

@@ -15,13 +15,14 @@ export const smallDisks = {
 mkdir -p ${hostsHome} && flock /opt/disk true && mount -o loop /opt/disk ${hostsHome}`,
 };
 
+export const { clock, timers } = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+
 export const outageNames = ["stop-all and start-all", "a reboot", "a new address", "a full disk", "a pause"] as const;
 export type OutageName = (typeof outageNames)[number];
 
 export class Outages {
   readonly #lab: NamedHosts;
   readonly #pauseMs: number;
-  readonly #timers = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" }).timers;
 
   constructor(lab: NamedHosts, pauseMs: number) {
     this.#lab = lab;
@@ -85,7 +86,7 @@ export class Outages {
         [...byNode].map(([node, rows]) => this.#ssh(node, `kill -${name} ${rows.map(({ pid }) => pid).join(" ")}`)),
       );
     await signal("STOP");
-    await pause(this.#timers, this.#pauseMs);
+    await pause(timers, this.#pauseMs);
     await signal("CONT");
   }
 
@@ -95,7 +96,8 @@ export class Outages {
     );
     const filler = `${hostsHome}/filler`;
     // Daemons remove files, and so free some blocks.
-    const fill = `fallocate -l $(($(df -B1 --output=avail ${hostsHome} | tail -1) * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
+    const freeBytes = `$(df -B1 --output=avail ${hostsHome} | tail -1)`;
+    const fill = `fallocate -l $((${freeBytes} * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
     const expected = hasSupervisor ? `✗ the supervisor on ${name} offers no slots: the disk is full` : "✗";
     const isReported = async () => {
       await this.#ssh(name, `{ ${fill}; } 2>/dev/null; :`);

@@ -142,16 +142,16 @@ describe("the plan of upgrade", () => {
 });
 
 describe("the plan of down", () => {
-  it("stops UI, DRPC servers and supervisors before their workers, nimbus next, ZooKeeper last, and removes the folder", () => {
+  it("stops nimbus first, supervisors before their workers, ZooKeeper last, and removes the folder", () => {
     const { actions } = planDown("classroom", folder, everything(defaultSpec), false);
     const ids = actions.map((action) => (action.kind === "stop" ? action.process.id : action.kind));
     assert.deepEqual(ids, [
+      "nimbus1",
       "ui1",
       "drpc1",
       "supervisor1",
       "worker node2:6700",
       "supervisor2",
-      "nimbus1",
       "zookeeper1",
       "zookeeper2",
       "zookeeper3",

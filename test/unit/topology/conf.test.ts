@@ -47,6 +47,7 @@ const ruled: Readonly<Record<string, keyof typeof wants>> = {
   "storm-lab.worker.threads": "positiveInteger",
   "storm-lab.worker.thread.memory.max.mb": "positive",
   "storm-lab.executor.hang.secs": "positive",
+  "storm-lab.topology.host": "text",
 };
 
 const bad: Readonly<Record<keyof typeof wants, readonly unknown[]>> = {
