@@ -178,7 +178,7 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "storm-lab.worker.threads": positiveInteger,
   "storm-lab.worker.thread.memory.max.mb": positive,
   "storm-lab.executor.hang.secs": positive,
-  "storm-lab.topology.host": { wants: "the name of a host", holds: (v) => typeof v === "string" },
+  "storm-lab.topology.host": { wants: "a text", holds: (v) => typeof v === "string" },
 };
 
 /** These keys count in the conf of a single component, too. Source: Executor.normalizedComponentConf of Storm 2.8. */
