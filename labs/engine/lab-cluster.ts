@@ -9,7 +9,16 @@ import {
   workerResults,
 } from "../../provision/index.ts";
 import { errorHeadline, exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
-import { DRPCClient, type DRPCCounts, drpcCounts, UiClient, type UiTopology } from "../../src/client/index.ts";
+import {
+  DRPCClient,
+  type DRPCCounts,
+  drpcCounts,
+  getRefusalStatus,
+  NimbusClient,
+  UiClient,
+  type UiTopology,
+} from "../../src/client/index.ts";
+import { parseStormYaml, StormConf } from "../../src/conf/index.ts";
 
 /** What the tasks of one worker have published. */
 export interface WorkerCounts {
@@ -94,6 +103,19 @@ export class LabCluster {
     }
   }
 
+  /** Returns the fields by which a bolt's input from `source` is grouped. Null: it has another grouping. REST does not name the fields. */
+  async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
+    const { runtime } = this.place;
+    const { clientYaml } = this.layout;
+    const yaml = new TextDecoder().decode(await runtime.fs.readFile(clientYaml));
+    const conf = new StormConf(parseStormYaml(yaml, clientYaml).values);
+    await using client = new NimbusClient({ runtime, conf, signal: this.#signal });
+    const { bolts } = await client.calls.getTopology({ id: topologyId });
+    const inputs = [...(bolts.get(boltId)?.common.inputs ?? [])];
+    const [, grouping] = inputs.find(([from]) => from.componentId === source && from.streamId === "default") ?? [];
+    return grouping?.fields ?? null;
+  }
+
   /** The newest error of the topologies with these names. Null: they had none lately. */
   newestError(topologies: readonly string[]): Promise<string | null> {
     return newestError(this.place, this.layout, topologies);
@@ -122,7 +144,7 @@ export class LabCluster {
     try {
       return (await this.ui.log("log", { query, signal: this.#signal })).text;
     } catch (error) {
-      if (isStormLabError(error, "SL-UI-REFUSED") && /\b404\b/.test(error.message)) return "";
+      if (getRefusalStatus(error) === 404) return "";
       throw error;
     }
   }

@@ -16,6 +16,13 @@ export { exchangeHttp } from "./http-exchange.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";
 export { edgeKey, Rates, shortNumber } from "./rates.ts";
 export type * from "./ui-answers.ts";
-export { type AskOptions, UiClient, type UiClientOptions, type UiLogText, uiPath } from "./ui-client.ts";
+export {
+  type AskOptions,
+  getRefusalStatus,
+  UiClient,
+  type UiClientOptions,
+  type UiLogText,
+  uiPath,
+} from "./ui-client.ts";
 export type { UiEventStream, UiStreamListener } from "./ui-event-stream.ts";
 export { emptyUiPicture, pictureAfter, type UiPicture, type UiPicturedTopology } from "./ui-picture.ts";

@@ -2,7 +2,7 @@
  * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away. Use it like `await
  * ui.get("cluster/summary")`.
  */
-import { exitCodes, messageOf, type Runtime, StormLabError } from "../base/index.ts";
+import { exitCodes, isStormLabError, messageOf, type Runtime, StormLabError } from "../base/index.ts";
 import type { HttpResponseHead } from "../wire/http/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
 import type { UiAnswers, UiComponent, UiCurves, UiGraph, UiTopology, UiTopologyMetrics } from "./ui-answers.ts";
@@ -191,7 +191,7 @@ function targetOf(path: string, query: Readonly<Record<string, string>>): string
 function uiAway(url: string, reason: string, cause?: unknown): StormLabError {
   return new StormLabError({
     code: "SL-UI-AWAY",
-    what: `the ui daemon at ${url} does not answer: ${reason}`,
+    what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
     why: "it does not run, is busy, or another program uses its port",
     hint: "storm-lab status   shows whether it runs; storm-lab start ui1   starts it",
     exitCode: exitCodes.noCluster,
@@ -200,16 +200,22 @@ function uiAway(url: string, reason: string, cause?: unknown): StormLabError {
   });
 }
 
+/** Returns the HTTP status with which the ui daemon has refused a call of a `UiClient` in this process. Null: it is another error. */
+export function getRefusalStatus(error: unknown): number | null {
+  return isStormLabError(error, "SL-UI-REFUSED") && "status" in error ? Number(error.status) : null;
+}
+
 /** Uses the daemon's own text as the reason. */
 function refused(target: string, status: number, text: string): StormLabError {
-  return new StormLabError({
+  const error = new StormLabError({
     code: "SL-UI-REFUSED",
-    what: `the ui daemon answers ${status} to ${target}`,
+    what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
     why: messageIn(text) ?? "it gives no reason",
     hint: status === 401 || status === 403 ? 'read the section "Who may ask" in docs/ui.md' : "storm-lab status",
     exitCode: exitCodes.refused,
     retriable: status >= 500,
   });
+  return Object.assign(error, { status });
 }
 
 function messageIn(text: string): string | null {

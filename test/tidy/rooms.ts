@@ -198,7 +198,7 @@ export const rooms: readonly Room[] = [
   },
   {
     path: "labs/engine",
-    mayImport: ["base", "language", "client", "provision"],
+    mayImport: ["base", "language", "conf", "client", "provision"],
     doors: ["index.ts"],
   },
   { path: "labs/class", mayImport: ["base", "engine"], doors: ["index.ts"] },
