@@ -30,6 +30,8 @@ export interface BoardRow {
   readonly hints: number;
   /** What the last check saw. */
   readonly seen: string;
+  /** The same in Chinese. */
+  readonly seenZh: string;
   /** The promise that the student's code breaks at this step, in words. */
   readonly broken: string | null;
   readonly concern: Concern | null;
@@ -126,6 +128,7 @@ function rowOf(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardChoice)
     doneSteps: cells.filter((cell) => cell === "done").length,
     hints: steps.reduce((sum, step) => sum + (step?.hints ?? 0), 0),
     seen: current?.seen ?? "",
+    seenZh: current?.seenZh ?? "",
     broken: isAtIt ? (lab.steps[index]?.promises?.get(current.broken ?? "") ?? null) : null,
     concern: concernOf(student, isAtIt, nowMs),
   };

@@ -11,7 +11,7 @@ const wordLength = 64;
 /** Returns null when the value is no lab event. `home`: the student's home folder, which is sent as `~`. */
 export function sharedEvent(value: unknown, home = ""): LabEvent | null {
   if (!isRecord(value) || value.v !== 1) return null;
-  const { event, hint, met, seen } = value;
+  const { event, hint, met, seen, seenZh } = value;
   const atMs = wholeOf(value.atMs);
   const lab = wordOf(value.lab);
   if (atMs === null || lab === null) return null;
@@ -34,8 +34,12 @@ export function sharedEvent(value: unknown, home = ""): LabEvent | null {
     case "checked": {
       const [reality, broken] = [wordOf(value.reality), wordOf(value.broken)];
       const told = { ...(reality === null ? {} : { reality }), ...(broken === null ? {} : { broken }) };
-      const text = typeof seen === "string" ? (home === "" ? seen : seen.replaceAll(home, "~")) : "";
-      return { ...head, event, step, met: met === true, seen: shortText(text, seenLength), ...told };
+      const share = (text: string) => shortText(home === "" ? text : text.replaceAll(home, "~"), seenLength);
+      const texts = {
+        seen: typeof seen === "string" ? share(seen) : "",
+        ...(typeof seenZh === "string" ? { seenZh: share(seenZh) } : {}),
+      };
+      return { ...head, event, step, met: met === true, ...texts, ...told };
     }
     default:
       return null;

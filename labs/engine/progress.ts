@@ -17,6 +17,8 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly step: string;
       readonly met: boolean;
       readonly seen: string;
+      /** The same in Chinese. Absent in older files. */
+      readonly seenZh?: string;
       readonly reality?: string;
       readonly broken?: string;
     }
@@ -63,6 +65,7 @@ export interface StepProgress {
   /** How often the check has seen something new. */
   readonly checks: number;
   readonly seen: string | null;
+  readonly seenZh: string | null;
   /** The promise that the student's code broke at the last check. */
   readonly broken: string | null;
   readonly solutionShown: boolean;
@@ -108,8 +111,16 @@ function labAfter(lab: LabProgress, event: LabEvent): LabProgress {
 function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
   switch (event.event) {
     case "checked": {
-      const { met, seen, reality = step.reality, broken = null, atMs } = event;
-      return { ...step, seen, reality, broken, checks: step.checks + 1, doneMs: step.doneMs ?? (met ? atMs : null) };
+      const { met, seen, seenZh = seen, reality = step.reality, broken = null, atMs } = event;
+      return {
+        ...step,
+        seen,
+        seenZh,
+        reality,
+        broken,
+        checks: step.checks + 1,
+        doneMs: step.doneMs ?? (met ? atMs : null),
+      };
     }
     case "step-done":
       return { ...step, doneMs: step.doneMs ?? event.atMs };
@@ -125,7 +136,15 @@ function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
 }
 
 function newStep(begunMs: number): StepProgress {
-  const nothing = { baseline: null, doneMs: null, prediction: null, reality: null, seen: null, broken: null };
+  const nothing = {
+    baseline: null,
+    doneMs: null,
+    prediction: null,
+    reality: null,
+    seen: null,
+    seenZh: null,
+    broken: null,
+  };
   return { begunMs, ...nothing, hints: 0, checks: 0, solutionShown: false };
 }
 

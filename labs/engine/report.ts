@@ -31,7 +31,7 @@ export interface ReportedStep {
   readonly seconds: number | null;
   readonly hints: number;
   readonly solutionShown: boolean;
-  /** What the check saw last. */
+  /** What the check saw last, in the language of the titles. */
   readonly seen: string | null;
   readonly prediction: string | null;
   /** The right answer of a prediction. Null: not known yet. */
@@ -49,10 +49,18 @@ const words = {
   finished: { en: "finished", zh: "完成" },
   notYet: { en: "not yet", zh: "尚未完成" },
   minutes: { en: "stated time: {n} minutes", zh: "预计用时：{n} 分钟" },
+  seconds: { en: "{seconds} s", zh: "{seconds} 秒" },
+  minutesAndSeconds: { en: "{minutes} min {seconds} s", zh: "{minutes} 分 {seconds} 秒" },
   withSolution: { en: "solution seen", zh: "看过答案" },
 } as const;
 
-export function labReport(lab: Lab, text: LabText, progress: LabProgress, version: string): LabReport {
+export function labReport(
+  lab: Lab,
+  text: LabText,
+  progress: LabProgress,
+  version: string,
+  language: Language,
+): LabReport {
   const realities = new Map(
     lab.steps.flatMap(({ id, reveals }) =>
       reveals === undefined ? [] : [[reveals, progress.steps.get(id)?.reality ?? null] as const],
@@ -68,7 +76,7 @@ export function labReport(lab: Lab, text: LabText, progress: LabProgress, versio
       seconds: step?.doneMs == null ? null : Math.round((step.doneMs - step.begunMs) / 1000),
       hints: step?.hints ?? 0,
       solutionShown: step?.solutionShown ?? false,
-      seen: step?.seen ?? null,
+      seen: (language === "zh" ? step?.seenZh : step?.seen) ?? null,
       prediction: step?.prediction ?? null,
       reality: realities.get(id) ?? null,
     };
@@ -135,7 +143,7 @@ function headings(say: Say<keyof typeof words>): string[] {
 function reportRows({ steps }: LabReport, say: Say<keyof typeof words>): string[][] {
   return steps.map(({ title, done, seconds, hints, solutionShown, prediction, reality, seen }) => [
     `${done ? "✓" : "·"} ${title}`,
-    seconds === null ? "" : duration(seconds),
+    seconds === null ? "" : duration(seconds, say),
     [hints === 0 ? "" : String(hints), solutionShown ? say("withSolution") : ""]
       .filter((part) => part !== "")
       .join(", "),
@@ -147,7 +155,7 @@ function reportRows({ steps }: LabReport, say: Say<keyof typeof words>): string[
 
 function facts({ startedMs, finishedMs, minutesStated, version, content }: LabReport, say: Say<keyof typeof words>) {
   const seconds = finishedMs === null ? 0 : Math.round((finishedMs - startedMs) / 1000);
-  const end = finishedMs === null ? say("notYet") : `${moment(finishedMs)} (${duration(seconds)})`;
+  const end = finishedMs === null ? say("notYet") : `${moment(finishedMs)} (${duration(seconds, say)})`;
   return [
     `${say("started")} ${moment(startedMs)}`,
     `${say("finished")} ${end}`,
@@ -160,8 +168,9 @@ function moment(atMs: number): string {
   return `${new Date(atMs).toISOString().slice(0, 19).replace("T", " ")} UTC`;
 }
 
-function duration(seconds: number): string {
-  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+function duration(seconds: number, say: Say<keyof typeof words>): string {
+  if (seconds < 60) return say("seconds", { seconds });
+  return say("minutesAndSeconds", { minutes: Math.floor(seconds / 60), seconds: seconds % 60 });
 }
 
 function escaped(cell: string): string {

@@ -71,12 +71,12 @@ export class LabSession {
     if (step.check === undefined) return null;
     const evidence = await this.#ask(step);
     const { met, reality, broken } = evidence;
-    const seen = evidence.seen.en;
+    const { en: seen, zh: seenZh } = evidence.seen;
     const before = this.stepProgress;
     // Checks run every two seconds, so an unchanged result is not recorded again.
     if (before?.seen === seen && (before.doneMs !== null || !met)) return evidence;
     const told = { ...(reality === undefined ? {} : { reality }), ...(broken === undefined ? {} : { broken }) };
-    await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, ...told });
+    await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, seenZh, ...told });
     return evidence;
   }
 
@@ -178,7 +178,10 @@ function unanswered({ needs }: Lab, { code, message, words, hint }: StormLabErro
     needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
   const seen =
     code === "SL-UI-AWAY"
-      ? { en: `${message}; is the cluster restarting?`, zh: `集群没有应答，可能正在重启（${message}）` }
+      ? {
+          en: `${message}; is the cluster restarting?`,
+          zh: `集群没有应答，可能正在重启（${textIn("zh", words.what)}）`,
+        }
       : { en: message, zh: textIn("zh", words.what) };
   return { met: false, expected, seen, where: hint };
 }

@@ -28,8 +28,8 @@ export const chartTexts = {
   executeMs: { en: "Execute latency (ms)", zh: "执行延迟（ms）" },
   capacity: { en: "Capacity", zh: "负载" },
   "worker-ended-mark": { en: "a worker ended", zh: "一个 worker 结束" },
-  "rebalance-mark": { en: "rebalance", zh: "rebalance" },
-  "kill-mark": { en: "kill", zh: "kill" },
+  "rebalance-mark": { en: "rebalance", zh: "重新平衡" },
+  "kill-mark": { en: "kill", zh: "终止" },
   "error-mark": { en: "error", zh: "错误" },
 } as const;
 

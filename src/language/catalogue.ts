@@ -17,11 +17,15 @@ export type Catalogue<Key extends string> = Readonly<Record<Key, Text>>;
 /** Returns the text of a key, with `values` for its `{name}`s. A name without a value stays. */
 export type Say<Key extends string> = (key: Key, values?: Readonly<Record<string, string | number>>) => string;
 
-export function speaker<Key extends string>(catalogue: Catalogue<Key>, language: Language): Say<Key> {
-  return (key, values = {}) =>
+/** Also names its language, for texts that come from elsewhere than a catalogue. */
+export type Translator<Key extends string> = Say<Key> & { readonly language: Language };
+
+export function speaker<Key extends string>(catalogue: Catalogue<Key>, language: Language): Translator<Key> {
+  const translate: Say<Key> = (key, values = {}) =>
     catalogue[key][language].replaceAll(/\{(\w+)(?:\|(\w+))?\}/g, (whole, name: string, noun?: string) => {
       if (values[name] === undefined) return whole;
       const value = String(values[name]);
       return noun === undefined ? value : `${value} ${noun}${value === "1" ? "" : "s"}`;
     });
+  return Object.assign(translate, { language });
 }

@@ -1,6 +1,6 @@
 /** All texts of the page, in English and Chinese. */
 import { chartTexts, happeningTexts } from "../client/ui-picture.ts";
-import { type Catalogue, type Language, type Say, speaker } from "../language/index.ts";
+import { type Catalogue, type Language, speaker, type Translator } from "../language/index.ts";
 
 const texts = {
   ...chartTexts,
@@ -18,8 +18,9 @@ const texts = {
   nimbus: { en: "nimbus", zh: "nimbus" },
   leads: { en: "leads", zh: "leader" },
   ready: { en: "ready to take over", zh: "待命" },
+  standalone: { en: "standalone", zh: "单机" },
   offline: { en: "offline", zh: "离线" },
-  supervisors: { en: "Supervisors", zh: "Supervisor" },
+  supervisors: { en: "Supervisors", zh: "supervisor" },
   slots: { en: "Slots", zh: "slot" },
   slotsUsed: { en: "{used} of {total} slots used", zh: "已用 slot {used} / {total}" },
   slotFree: { en: "free slot", zh: "空闲 slot" },
@@ -45,8 +46,8 @@ const texts = {
   processLatency: { en: "Process ms", zh: "处理 ms" },
   completeLatency: { en: "Complete ms", zh: "完成 ms" },
   window: { en: "Window", zh: "时间窗" },
-  spouts: { en: "Spouts", zh: "Spout" },
-  bolts: { en: "Bolts", zh: "Bolt" },
+  spouts: { en: "Spouts", zh: "spout" },
+  bolts: { en: "Bolts", zh: "bolt" },
   graph: { en: "Graph", zh: "结构图" },
   graphLabel: {
     en: "Graph of {name}: {nodes} components, {edges} streams",
@@ -144,7 +145,7 @@ const texts = {
   waitsForAnswer: { en: "{count} without an answer yet", zh: "{count} 个调用还没有结果" },
   children: { en: "Children", zh: "子节点" },
   data: { en: "Data", zh: "数据" },
-  stat: { en: "Stat", zh: "Stat" },
+  stat: { en: "Stat", zh: "元数据（Stat）" },
   ephemeral: { en: "ephemeral: it goes with its session", zh: "临时节点：随会话结束而消失" },
   version: { en: "version", zh: "版本" },
   watches: { en: "Watches that fired", zh: "触发的 watch" },
@@ -183,9 +184,41 @@ const texts = {
   partOfLog: { en: "Bytes {start} to {end} of {size}", zh: "第 {start} 到 {end} 字节，共 {size} 字节" },
 } satisfies Catalogue<string>;
 
+/** The kinds of events in the filter. English shows the names of the REST API. */
+const chineseEvents: Readonly<Record<string, string>> = {
+  "nimbus-joined": "nimbus 加入",
+  "nimbus-lost": "nimbus 离线",
+  "leader-elected": "选出 leader",
+  "leader-lost": "失去 leader",
+  "supervisor-joined": "supervisor 加入",
+  "supervisor-lost": "supervisor 离线",
+  "topology-submitted": "提交 topology",
+  "topology-status": "topology 状态变化",
+  "topology-removed": "移除 topology",
+  "topology-scheduled": "调度 topology",
+  "worker-started": "worker 启动",
+  "worker-ended": "worker 结束",
+  "tuple-sampled": "跟踪 tuple",
+  error: "错误",
+} satisfies Record<keyof typeof happeningTexts, string>;
+
+/** How a znode's data is shown. The names of formats, such as `thrift`, are the same in both languages. */
+const chineseEncodings: Readonly<Record<string, string>> = {
+  none: "没有数据",
+  "too long to show": "太长，无法显示",
+};
+
 export type Word = keyof typeof texts;
-export type Words = Say<Word>;
+export type Words = Translator<Word>;
 
 export function wordsIn(language: Language): Words {
   return speaker(texts, language);
+}
+
+export function translateEventName(event: string, language: Language): string {
+  return language === "zh" ? (chineseEvents[event] ?? event) : event;
+}
+
+export function translateEncoding(encoding: string, language: Language): string {
+  return language === "zh" ? (chineseEncodings[encoding] ?? encoding) : encoding;
 }

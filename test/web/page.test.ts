@@ -7,6 +7,7 @@ import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, clusterHome } from "../e2e/cluster-processes.ts";
+import { findEnglishWords } from "../kit/english-words.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
 
@@ -15,6 +16,17 @@ const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
 
 /** Drawing moving tuples without a graphics card takes much of a core. One test watches them. */
 const still = { reducedMotion: "reduce" } as const;
+
+/** Collects the page's texts and labels. Code, logs and data are left out, and so are hexadecimal numbers. */
+const visibleTextScript = `(() => {
+  const copy = document.querySelector("#root").cloneNode(true);
+  for (const data of copy.querySelectorAll("code, pre")) data.remove();
+  const texts = [...copy.querySelectorAll("*")].flatMap((element) => [
+    element.getAttribute("aria-label") ?? "",
+    ...[...element.childNodes].map((node) => node.nodeValue ?? ""),
+  ]);
+  return texts.join("\\n").replaceAll(/0x[0-9a-f]+/g, "");
+})()`;
 
 /** Returns a function that checks that the page was not loaded again since. */
 async function mark(page: Page): Promise<() => Promise<void>> {
@@ -40,6 +52,43 @@ describe("the page", { skip: webSkipped }, () => {
     const folder = await mkdtemp(lab.directory.join("records-"));
     await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "50"]);
   }
+
+  // Later tests leave events with the topology's own English sentences.
+  it("has no English in any view in Chinese", async () => {
+    await runSteady();
+    await using browser = await TestBrowser.launch();
+    const page = await browser.open(url, { ...still, locale: "zh-CN" });
+    // Names of the topology, of Storm's states and groupings, of commands and of formats are the same in both languages.
+    const names =
+      "recorded word count re split default acker system metrics tick init ACTIVE shuffle fields English log".split(
+        " ",
+      );
+    const assertChinese = async (ready: string, ...further: readonly string[]) => {
+      await page.locator(ready).first().waitFor({ state: "attached" });
+      const text = await page.evaluate<string>(visibleTextScript);
+      assert.deepEqual(findEnglishWords(text, [...names, ...further]), [], page.url());
+    };
+    await page.locator(".badge", { hasText: "follower" }).first().waitFor();
+    await assertChinese("td .badge");
+    await page.locator("td a", { hasText: "recorded-word-count" }).click();
+    await page.locator(".edge.moving").first().waitFor();
+    await assertChinese("td button");
+    await page.locator("td a", { hasText: "split" }).click();
+    await assertChinese(".bars meter");
+    const open = (name: string) => page.locator("nav").getByRole("link", { name }).click();
+    await open("事件");
+    await assertChinese("option[value=worker-started]");
+    await open("ZooKeeper");
+    await assertChinese("td code", "utf");
+    await open("DRPC");
+    await assertChinese("input[name=function]", "exclamation", "reach");
+    await open("日志");
+    await assertChinese("td a", "out", "err");
+    await page.getByRole("link", { name: "nimbus.log" }).click();
+    await assertChinese("pre.log");
+    await open("配置");
+    await assertChinese("td code");
+  });
 
   it("shows the cluster, and a killed worker dead and back, without a reload", async () => {
     await runSteady();

@@ -1,6 +1,7 @@
 /** Shows what `storm-lab submit` says after nimbus has taken a topology: what runs where, and what to do next. */
 import { pause, type Runtime, shellWord, visibleText } from "../../base/index.ts";
 import type { NimbusClient, UploadProgress } from "../../client/index.ts";
+import { translateScheduling } from "../../language/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "../../wire/thrift/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { commandSay, tellPerson } from "./texts.ts";
@@ -53,9 +54,10 @@ export function tellSubmitted(
     `${info === null ? say("submitted", { name, size, cluster }) : say("submittedAs", { name, size, cluster, id: info.id })}\n`,
   );
   for (const { place, executors } of workers) stdout.write(`  ${place}  ${executors.join("  ")}\n`);
+  const scheduling = translateScheduling(info?.sched_status ?? "", context.globals.language);
   if (info !== null && workers.length === 0)
-    stdout.write(`  ${say("noWorkers", { reason: info.sched_status || say("notPlaced") })}\n`);
-  else if (info?.sched_status?.includes("The scheduler ")) stdout.write(`  ! ${visibleText(info.sched_status)}\n`);
+    stdout.write(`  ${say("noWorkers", { reason: scheduling || say("notPlaced") })}\n`);
+  else if (info?.sched_status?.includes("The scheduler ")) stdout.write(`  ! ${visibleText(scheduling)}\n`);
 }
 
 function workersOf(executors: readonly ExecutorSummary[]): { readonly place: string; readonly executors: string[] }[] {

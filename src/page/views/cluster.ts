@@ -1,5 +1,6 @@
 /** The view of the cluster: its daemons, the use of its slots, and the latest events. Each section loads and draws its own data. */
 import type { UiClusterSummary, UiMember, UiNimbus, UiPicture, UiTopologySummary } from "../../client/index.ts";
+import { translateDuration, translateScheduling } from "../../language/index.ts";
 import { type Live, useAnswer } from "../client.ts";
 import { badge, count, has, heading, search, statusBadge, waiting } from "../pieces.ts";
 import { addressOf } from "../route.ts";
@@ -74,7 +75,7 @@ const nimbusList = still(({ t }: Spoken) => {
           : status === "Offline"
             ? badge("bad", t("offline"))
             : badge("idle", t("ready")),
-        h("span", { class: "note" }, ` ${nimbusUpTime}`),
+        h("span", { class: "note" }, ` ${translateDuration(nimbusUpTime, t.language)}`),
       ),
     ),
   );
@@ -92,7 +93,7 @@ const ensemble = still(({ t }: Spoken) => {
         h("code", null, server),
         " ",
         mode === "leader" || mode === "standalone"
-          ? badge("good", mode)
+          ? badge("good", mode === "standalone" ? t(mode) : mode)
           : mode === "follower" || mode === "observer"
             ? badge("idle", mode)
             : badge("bad", t("offline")),
@@ -140,10 +141,14 @@ function topologyColumns(t: Words): Column<UiTopologySummary>[] {
   return [
     { title: t("name"), cell: link, sortBy: ({ name }) => name },
     { title: t("status"), cell: ({ status }) => statusBadge(status), sortBy: ({ status }) => status },
-    { title: t("uptime"), cell: ({ uptime }) => uptime, sortBy: ({ uptimeSeconds }) => uptimeSeconds },
+    {
+      title: t("uptime"),
+      cell: ({ uptime }) => translateDuration(uptime, t.language),
+      sortBy: ({ uptimeSeconds }) => uptimeSeconds,
+    },
     number(t("workers"), ({ workersTotal }) => workersTotal),
     number(t("executors"), ({ executorsTotal }) => executorsTotal),
     number(t("tasks"), ({ tasksTotal }) => tasksTotal),
-    { title: t("scheduling"), cell: ({ schedulerInfo }) => schedulerInfo ?? "" },
+    { title: t("scheduling"), cell: ({ schedulerInfo }) => translateScheduling(schedulerInfo ?? "", t.language) },
   ];
 }

@@ -1,5 +1,6 @@
 /** The view of one spout or bolt: its windows, streams, executors and errors. */
 import type { UiComponent, UiExecutor } from "../../client/index.ts";
+import { translateDuration } from "../../language/index.ts";
 import { inPath, useAnswer } from "../client.ts";
 import { heading, waiting } from "../pieces.ts";
 import { addressOf } from "../route.ts";
@@ -46,7 +47,7 @@ function windowTable(t: Words, page: UiComponent): View {
   return table(
     t("window"),
     [
-      { title: t("window"), cell: ({ windowPretty }) => windowPretty },
+      { title: t("window"), cell: ({ windowPretty }) => translateDuration(windowPretty, t.language) },
       ...numbers(t, ["emitted", "transferred", "acked", "failed"]),
       ...numbers(t, isBolt ? ["executeLatency", "processLatency"] : ["completeLatency"]),
     ],
@@ -90,7 +91,7 @@ function executorTable(t: Words, executors: readonly UiExecutor[]): View {
         cell: ({ host, port }) => h("code", null, `${host}:${port}`),
         sortBy: ({ host, port }) => `${host}:${port}`,
       },
-      { title: t("uptime"), cell: ({ uptime }) => uptime },
+      { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
       ...numbers(t, ["emitted", "executed", "acked", "failed", "capacity"], true),
     ],
     executors,

@@ -4,7 +4,7 @@ import { clockText, happeningText } from "../../client/ui-picture.ts";
 import type { Live } from "../client.ts";
 import { heading } from "../pieces.ts";
 import { h, part, still, useGrowing, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
+import { translateEventName, type Words } from "../words.ts";
 
 export function eventsView({ t, live }: { readonly t: Words; readonly live: Live }): View {
   const [kind, setKind] = useState("");
@@ -24,7 +24,7 @@ export function eventsView({ t, live }: { readonly t: Words; readonly live: Live
         onChange: (event: Event) => setKind((event.target as HTMLSelectElement).value),
       },
       h("option", { value: "" }, t("all")),
-      kinds.map((each) => h("option", { key: each, value: each }, each)),
+      kinds.map((each) => h("option", { key: each, value: each }, translateEventName(each, t.language))),
     ),
     happeningList(t, shown),
   );

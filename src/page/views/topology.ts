@@ -7,6 +7,7 @@ import type {
   UiTopology,
   UiTopologyMetrics,
 } from "../../client/index.ts";
+import { translateDuration, translateScheduling } from "../../language/index.ts";
 import { inPath, useAnswer } from "../client.ts";
 import { count, heading, statusBadge, waiting } from "../pieces.ts";
 import { addressOf } from "../route.ts";
@@ -89,11 +90,11 @@ function facts(t: Words, page: UiTopology): View {
     "dl",
     { class: "facts" },
     fact(t("id"), page.id),
-    fact(t("uptime"), page.uptime),
+    fact(t("uptime"), translateDuration(page.uptime, t.language)),
     fact(t("workers"), count(page.workersTotal)),
     fact(t("executors"), count(page.executorsTotal)),
     fact(t("tasks"), count(page.tasksTotal)),
-    fact(t("scheduling"), page.schedulerInfo ?? ""),
+    fact(t("scheduling"), translateScheduling(page.schedulerInfo ?? "", t.language)),
   );
 }
 
@@ -107,7 +108,7 @@ function windows(t: Words, page: UiTopology, chosen: string, choose: (window: st
           h(
             "button",
             { type: "button", class: "link", "aria-pressed": `${window === chosen}`, onClick: () => choose(window) },
-            windowPretty,
+            translateDuration(windowPretty, t.language),
           ),
       },
       ...numbers(t, ["emitted", "transferred", "completeLatency", "acked", "failed"]),
@@ -149,7 +150,7 @@ function workerTable(t: Words, { id, workers, isJava }: UiTopology): View {
     [
       { title: t("worker"), cell: ({ host, port }) => h("code", null, `${host}:${port}${isJava ? " (Java)" : ""}`) },
       { title: t("logs"), cell: ({ host, port }) => h("a", { href: log(host, port) }, "worker.log") },
-      { title: t("uptime"), cell: ({ uptime }) => uptime },
+      { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
       { title: t("executors"), cell: ({ executorsTotal }) => count(executorsTotal), isNumber: true },
       {
         title: t("tasks"),

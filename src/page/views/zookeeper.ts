@@ -6,7 +6,7 @@ import { badge, heading, waiting } from "../pieces.ts";
 import { addressOf } from "../route.ts";
 import { table } from "../table.ts";
 import { h, useEffect, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
+import { translateEncoding, type Words } from "../words.ts";
 
 interface Watched {
   /** Undefined: there is no answer yet. Null: there is no such node. */
@@ -79,7 +79,13 @@ function znodeView(t: Words, { path, children, encoding, data, stat }: UiZnode):
       "section",
       null,
       heading(t("data")),
-      h("p", { class: "note" }, encoding, " ", isEphemeral ? badge("good", t("ephemeral")) : null),
+      h(
+        "p",
+        { class: "note" },
+        translateEncoding(encoding, t.language),
+        " ",
+        isEphemeral ? badge("good", t("ephemeral")) : null,
+      ),
       data === null ? null : h("pre", { class: "log", tabindex: 0 }, text),
       table(
         t("stat"),

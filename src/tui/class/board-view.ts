@@ -55,7 +55,8 @@ export function studentView({ lab }: Board, row: BoardRow, { say, nameOf }: Boar
   const rows = lab.steps.map(({ id, title }, index): Row => {
     const step = progress?.steps.get(id);
     const [mark, style] = marks[row.cells[index] ?? "new"];
-    const { begunMs = 0, doneMs = null, hints = 0, prediction = null, reality = null, seen = null } = step ?? {};
+    const { begunMs = 0, doneMs = null, hints = 0, prediction = null, reality = null } = step ?? {};
+    const seen = say.language === "zh" ? step?.seenZh : step?.seen;
     const tookMs = doneMs === null ? (index === row.step ? row.atStepMs : null) : doneMs - begunMs;
     return {
       cells: [
@@ -93,7 +94,8 @@ export function countsLine({ rows, stuck, finished }: Board, say: BoardSay): Lin
 
 function studentRow(row: BoardRow, { say, nameOf }: BoardNames): Row {
   const { student, cells, atStepMs, isFinished, isStuck, broken, concern } = row;
-  const seen = broken === null ? row.seen : `${say("breaks", { promise: broken })} ${row.seen}`;
+  const checked = say.language === "zh" ? row.seenZh : row.seen;
+  const seen = broken === null ? checked : `${say("breaks", { promise: broken })} ${checked}`;
   const told =
     concern === null ? seen : `${say(concern.kind, { time: minutes(concern.forMs, say) })} ${seen}`.trimEnd();
   const state = student.hasLeft ? say("hasLeft") : isFinished ? say("isFinished") : told;

@@ -1,5 +1,5 @@
 /** All texts of the board. */
-import { type Catalogue, type Language, type Say, speaker } from "../../language/index.ts";
+import { type Catalogue, type Language, speaker, type Translator } from "../../language/index.ts";
 
 const boardWords = {
   class: { en: "class", zh: "课堂" },
@@ -66,7 +66,7 @@ const boardWords = {
   bySteps: { en: "fewest steps first", zh: "完成步骤最少的在前" },
 } as const satisfies Catalogue<string>;
 
-export type BoardSay = Say<keyof typeof boardWords>;
+export type BoardSay = Translator<keyof typeof boardWords>;
 
 export function boardSay(language: Language): BoardSay {
   return speaker(boardWords, language);

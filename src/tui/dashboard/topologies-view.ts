@@ -1,5 +1,6 @@
 /** View 2 lists all topologies. This code is pure. */
 import { visibleText } from "../../base/index.ts";
+import { translateScheduling } from "../../language/index.ts";
 import { type ClusterModel, markOf, shortTime } from "./model.ts";
 import { cell, type Row, type View, type Words } from "./view.ts";
 
@@ -19,7 +20,7 @@ export function topologiesView({ topologies, picture }: ClusterModel, say: Words
         cell(each.executorsTotal),
         cell(each.tasksTotal),
         cell(shortTime(each.uptime)),
-        cell(visibleText(each.schedulerInfo ?? ""), "dim"),
+        cell(visibleText(translateScheduling(each.schedulerInfo ?? "", say.language)), "dim"),
       ],
     };
   });

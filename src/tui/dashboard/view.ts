@@ -1,11 +1,11 @@
 /** Defines a view: lines above, a table of rows, lines below. */
-import type { Say } from "../../language/index.ts";
+import type { Translator } from "../../language/index.ts";
 import { widthOf } from "../../language/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
 import type { OpenLog } from "./state.ts";
 import type { DashboardWord } from "./words.ts";
 
-export type Words = Say<DashboardWord>;
+export type Words = Translator<DashboardWord>;
 
 export interface Column {
   readonly title: string;

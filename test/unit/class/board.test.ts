@@ -105,6 +105,20 @@ describe("the board of a class", () => {
     assert.deepEqual([1, 2, 3].map(brokenAfter), [null, "one leader in an epoch", null]);
   });
 
+  it("has what a check saw in both languages, without the student's home folder", () => {
+    const texts = { seen: "no /students/eva/zoo.cfg", seenZh: "没有 /students/eva/zoo.cfg" };
+    const event = sharedEvent(
+      { v: 1, atMs: 0, lab: threeSteps.id, ...checked("up", false), ...texts },
+      "/students/eva",
+    );
+    const student = studentOf("Eva", [
+      [0, begun("up")],
+      [0, event ?? assert.fail()],
+    ]);
+    const [row] = boardOf([student], threeSteps, { nowMs: 0, stuckMs: 1, order: "name" }).rows;
+    assert.deepEqual([row?.seen, row?.seenZh], ["no ~/zoo.cfg", "没有 ~/zoo.cfg"]);
+  });
+
   it("is of the lab that most are at", () => {
     const other = { ...threeSteps, id: "word-count", number: 2 };
     assert.equal(busiestLab(students, [other, threeSteps]).id, threeSteps.id);

@@ -228,7 +228,7 @@ async function watch(
       live?.draw(report, seconds());
       if (live === null && runtime.clock.monotonicMs() - lineMs >= plainLineMs) {
         lineMs = runtime.clock.monotonicMs();
-        tellPerson(context, `${progressLine(report.components, flow, seconds())}\n`);
+        tellPerson(context, `${progressLine(report.components, flow, seconds(), commandSay(context))}\n`);
       }
       await pause(runtime.timers, lookMs);
     }

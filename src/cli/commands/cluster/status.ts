@@ -1,7 +1,7 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { exitCodes, shellWord, visibleText } from "../../../base/index.ts";
-import { table } from "../../../language/index.ts";
+import { table, translateScheduling } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { commandSay, markOf, tableText } from "../texts.ts";
 import { clusterOption, meantLayout, openPlace } from "./place.ts";
@@ -55,9 +55,16 @@ function show(context: CommandContext, status: ClusterStatus): void {
     String(executors),
     say("seconds", { seconds: uptimeSecs }),
     // The lines above have told why a scheduler failed.
-    scheduling.replace(/\. The scheduler failed.*/s, ""),
+    translateScheduling(scheduling.replace(/\. The scheduler failed.*/s, ""), globals.language),
   ]);
-  const heads = ["topology", say("statusHead"), "workers", "executors", say("uptimeHead"), say("schedulingHead")];
+  const heads = [
+    "topology",
+    say("statusHead"),
+    say("workersHead"),
+    say("executorsHead"),
+    say("uptimeHead"),
+    say("schedulingHead"),
+  ];
   stdout.write(`\n${tableText([heads, ...cells])}`);
   for (const topology of status.topologies) showThreads(context, topology);
   for (const { name, errors } of status.topologies) {

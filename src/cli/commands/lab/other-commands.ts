@@ -139,7 +139,7 @@ export async function runReport(desk: Desk): Promise<void> {
   const { version } = await import("../version.ts");
   const { language } = context.globals;
   const text = (await textsOf(desk, lab))[language];
-  const report = labReport(lab, text, progress, version);
+  const report = labReport(lab, text, progress, version, language);
   const markdown = reportMarkdown(report, language);
   const json = `${JSON.stringify(report)}\n`;
   if (input.options.write !== true) {

@@ -72,8 +72,9 @@ export class LiveTable {
   }
 
   private table(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
-    const rows = componentTable(components, this.options.flow, rateOf, this.options.terminal.columns);
-    return ["", `${visibleText(this.options.name)}  ${seconds.toFixed(1)} s`, ...rows, ""];
+    const { flow, terminal, name, say } = this.options;
+    const rows = componentTable(components, flow, rateOf, terminal.columns, say);
+    return ["", `${visibleText(name)}  ${say("elapsed", { seconds: seconds.toFixed(1) })}`, ...rows, ""];
   }
 
   private show(above: readonly string[], below: readonly string[]): void {

@@ -1,6 +1,6 @@
 /** Puts a topology's report into words. This code does not know what the topology computes, and formats results by their type. */
 import { visibleText } from "../../../base/index.ts";
-import { leftTable, type Row, table } from "../../../language/index.ts";
+import { leftTable, type Row, table, widthOf } from "../../../language/index.ts";
 import type { ResultValue, TopologyReport } from "../../../local/index.ts";
 import type { CommandSay } from "../texts.ts";
 
@@ -10,30 +10,30 @@ type Metrics = Components[string];
 const shownEntries = 8;
 
 interface Column {
-  readonly head: string;
+  readonly head: Parameters<CommandSay>[0];
   /** True: this part is omitted if the line would be too long. */
   readonly spare?: boolean;
   cell(metrics: Metrics, rate: number): string;
 }
 
 const columns: readonly Column[] = [
-  { head: "tasks", cell: (metrics) => count(metrics.tasks) },
-  { head: "emitted", cell: (metrics) => count(metrics.emitted) },
-  { head: "executed", cell: (metrics) => (metrics.kind === "spout" ? "" : count(metrics.executed)) },
-  { head: "acked", cell: (metrics) => count(metrics.acked) },
-  { head: "failed", cell: (metrics) => count(metrics.failed) },
-  { head: "tuples/s", cell: (_metrics, rate) => count(Math.round(rate)) },
+  { head: "tasksHead", cell: (metrics) => count(metrics.tasks) },
+  { head: "emittedHead", cell: (metrics) => count(metrics.emitted) },
+  { head: "executedHead", cell: (metrics) => (metrics.kind === "spout" ? "" : count(metrics.executed)) },
+  { head: "ackedHead", cell: (metrics) => count(metrics.acked) },
+  { head: "failedHead", cell: (metrics) => count(metrics.failed) },
+  { head: "rateHead", cell: (_metrics, rate) => count(Math.round(rate)) },
   {
-    head: "execute ms",
+    head: "executeMsHead",
     spare: true,
     cell: (metrics) => (metrics.kind === "spout" ? "" : metrics.executeLatencyMs.toFixed(3)),
   },
   {
-    head: "complete ms",
+    head: "completeMsHead",
     spare: true,
     cell: (metrics) => (metrics.completeLatencyMs > 0 ? metrics.completeLatencyMs.toFixed(1) : ""),
   },
-  { head: "capacity", cell: (metrics) => (metrics.kind === "spout" ? "" : metrics.capacity.toFixed(2)) },
+  { head: "capacityHead", cell: (metrics) => (metrics.kind === "spout" ? "" : metrics.capacity.toFixed(2)) },
 ];
 
 /** `flow` holds the component ids in the order of the rows. `rateOf` returns a component's tuples in a second. */
@@ -42,14 +42,16 @@ export function componentTable(
   flow: readonly string[],
   rateOf: (id: string) => number,
   terminalColumns: number,
+  say: CommandSay,
 ): string[] {
-  const lines = tableOf(columns, components, flow, rateOf);
-  if (lines.every((line) => line.length < terminalColumns)) return lines;
+  const lines = tableOf(columns, components, flow, rateOf, say);
+  if (lines.every((line) => widthOf(line) < terminalColumns)) return lines;
   return tableOf(
     columns.filter(({ spare }) => spare !== true),
     components,
     flow,
     rateOf,
+    say,
   );
 }
 
@@ -58,8 +60,9 @@ function tableOf(
   components: Components,
   flow: readonly string[],
   rateOf: (id: string) => number,
+  say: CommandSay,
 ): string[] {
-  const rows: Row[] = [["component", ...shown.map((column) => column.head)]];
+  const rows: Row[] = [[say("componentHead"), ...shown.map((column) => say(column.head))]];
   for (const id of flow) {
     const metrics = components[id];
     if (metrics !== undefined) rows.push([visibleText(id), ...shown.map((column) => column.cell(metrics, rateOf(id)))]);
@@ -73,9 +76,14 @@ export function handled(metrics: Metrics | undefined): number {
   return metrics.kind === "spout" ? metrics.emitted : metrics.executed;
 }
 
-export function progressLine(components: Components, flow: readonly string[], seconds: number): string {
+export function progressLine(
+  components: Components,
+  flow: readonly string[],
+  seconds: number,
+  say: CommandSay,
+): string {
   const parts = flow.map((id) => `${visibleText(id)} ${count(handled(components[id]))}`);
-  return `${seconds.toFixed(0).padStart(4)} s  ${parts.join("  ")}`;
+  return `${say("elapsed", { seconds: seconds.toFixed(0).padStart(4) })}  ${parts.join("  ")}`;
 }
 
 /** Formats each published result: a number, a map's sum, size and largest entries, or JSON. */

@@ -152,7 +152,7 @@ function watch(runtime: Runtime, run: LocalRun, screen: Screen, seconds: () => n
           results = report.results;
           resultsReadMs = nowMs;
         }
-        if (live === null) screen.note(progressLine(report.components, run.flow, seconds()));
+        if (live === null) screen.note(progressLine(report.components, run.flow, seconds(), screen.say));
         else live.draw({ ...report, results }, seconds());
       })
       .catch(() => {

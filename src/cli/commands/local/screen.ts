@@ -82,6 +82,10 @@ export function endRun(
   const rateOf = (id: string) => handled(components[id]) / Math.max(0.001, seconds);
   if (live !== null) live.end(report, seconds);
   else
-    lines.unshift(...componentTable(components, flow, rateOf, context.stdout.columns), "", ...resultLines(report, say));
+    lines.unshift(
+      ...componentTable(components, flow, rateOf, context.stdout.columns, say),
+      "",
+      ...resultLines(report, say),
+    );
   context.stdout.write(`${lines.join("\n")}\n`);
 }

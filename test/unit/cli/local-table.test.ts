@@ -1,0 +1,37 @@
+/** Tests the table of `storm-lab local` in Chinese. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type Components, componentTable, progressLine } from "../../../src/cli/commands/local/report-text.ts";
+import { commandSay } from "../../../src/cli/commands/texts.ts";
+import { widthOf } from "../../../src/language/index.ts";
+import { findEnglishWords } from "../../kit/english-words.ts";
+
+const numbers = {
+  tasks: 2,
+  emitted: 8,
+  executed: 8,
+  acked: 8,
+  failed: 0,
+  executeLatencyMs: 1,
+  completeLatencyMs: 2,
+  capacity: 0,
+};
+const components = {
+  spout: { ...numbers, kind: "spout" },
+  bolt: { ...numbers, kind: "bolt" },
+} as unknown as Components;
+const flow = ["spout", "bolt"];
+const chinese = commandSay({ globals: { language: "zh" } });
+const draw = (columns: number) => componentTable(components, flow, () => 27, columns, chinese);
+
+describe("the table of local in Chinese", () => {
+  it("has no English", () => {
+    assert.deepEqual(findEnglishWords([...draw(200), progressLine(components, flow, 3, chinese)].join("\n")), []);
+  });
+
+  it("measures its heads in cells when it decides whether all columns fit", () => {
+    const width = widthOf(draw(200)[0] ?? "");
+    assert.deepEqual(new Set(draw(200).map(widthOf)), new Set([width]));
+    assert.ok(widthOf(draw(width)[0] ?? "") < width);
+  });
+});
