@@ -1,5 +1,5 @@
 /** Lab 15: the student writes Storm's acker. */
-import { partSteps } from "../checker/index.ts";
+import { listPartMistakes, partSteps } from "../checker/index.ts";
 import type { FolderLab } from "../engine/index.ts";
 import { ackerPart } from "./part.ts";
 
@@ -8,5 +8,6 @@ export const ownAcker: FolderLab = {
   number: 15,
   minutes: 30,
   needs: null,
+  mistakes: listPartMistakes(ackerPart),
   steps: [{ id: "ledger", kind: "read" }, ...partSteps(ackerPart)],
 };

@@ -1,8 +1,11 @@
 /** Lab 5: what happens to a tuple that fails, to one that nobody acks, and to those that wait behind it. */
 import type { Act, Check, EditAct, Evidence, Lab } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 const topology = "acking";
 const orders = 20;
+/** The step `forgotten` sets this message timeout. */
+const shortTimeoutSecs = 5;
 const submit: Act = ["submit", "topology.ts"];
 const again: readonly Act[] = [["kill", topology, "-w", "0"], submit];
 const where = 'storm-lab logs acking   storm-lab logs acking --grep "order 7:"';
@@ -27,6 +30,7 @@ export const atLeastOnce: Lab = {
     bookOnce,
     { edit: "topology.ts", from: confLine, to: `${confLine}  conf.setMaxSpoutPending(10);\n` },
   ],
+  mistakes,
   steps: [
     { id: "guess-fail", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -54,6 +58,7 @@ export const atLeastOnce: Lab = {
         (books) => {
           const isTwice = Object.values(books.bookings).some((count) => count > 1);
           const met = books.failed > 0 && countOf(books.mails) === orders && books.waiting === 0;
+          if (met && books.acked < orders) return { met: false, seen: describeUntracked(books) };
           return { met, seen: told(books), ...(isTwice ? { reality: "2" } : {}) };
         },
       ),
@@ -141,9 +146,14 @@ export const atLeastOnce: Lab = {
         (books) => {
           const { en, zh } = told(books);
           const pending = `max spout pending ${books.maxPending}`;
+          const isShort = books.timeoutSecs <= shortTimeoutSecs;
+          const rest =
+            isShort && isClean(books)
+              ? { en: `; the timeout is still ${books.timeoutSecs} s`, zh: `；超时仍然是 ${books.timeoutSecs} 秒` }
+              : { en: "", zh: "" };
           return {
-            met: isClean(books) && books.maxPending === 10,
-            seen: { en: `${en}; ${pending}`, zh: `${zh}；${pending}` },
+            met: isClean(books) && books.maxPending === 10 && !isShort,
+            seen: { en: `${en}; ${pending}${rest.en}`, zh: `${zh}；${pending}${rest.zh}` },
           };
         },
       ),
@@ -175,20 +185,33 @@ function isClean({ bookings, mails, acked, waiting }: Books): boolean {
   return isOnce && countOf(mails) === orders && acked === orders && waiting === 0;
 }
 
+/** An order that the student's code has made up does not count. */
 function countOf(byOrder: Readonly<Record<string, number>>): number {
-  return Object.keys(byOrder).length;
+  return Object.keys(byOrder).filter((order) => Number(order) >= 1 && Number(order) <= orders).length;
+}
+
+function describeUntracked(books: Books): Evidence["seen"] {
+  const { en, zh } = told(books);
+  return {
+    en: `${en}. An order was sent again without its message id, so it could be lost now`,
+    zh: `${zh}。有订单重发时没有带消息 id，再丢就不会有人发现`,
+  };
 }
 
 function told({ bookings, mails, acked, failed, waiting }: Books): Evidence["seen"] {
   const twice = Object.entries(bookings).flatMap(([order, count]) => (count > 1 ? [order] : []));
   const mailed = countOf(mails);
   const often = twice.join(", ");
+  const once =
+    countOf(bookings) < mailed
+      ? { en: `only ${countOf(bookings)} booked`, zh: `只有 ${countOf(bookings)} 个扣了款` }
+      : { en: "booked once each", zh: "各扣款一次" };
   return {
     en:
-      `mails for ${mailed} of ${orders} orders; ${often === "" ? "booked once each" : `booked twice: ${often}`}; ` +
+      `mails for ${mailed} of ${orders} orders; ${often === "" ? once.en : `booked twice: ${often}`}; ` +
       `${acked} acked, ${failed} failed, ${waiting} waiting`,
     zh:
-      `${orders} 个订单中发了 ${mailed} 个的邮件；${often === "" ? "各扣款一次" : `重复扣款：${often}`}；` +
+      `${orders} 个订单中发了 ${mailed} 个的邮件；${often === "" ? once.zh : `重复扣款：${often}`}；` +
       `ack ${acked} 个，失败 ${failed} 次，等待中 ${waiting} 个`,
   };
 }

@@ -2,6 +2,6 @@
 export type { SeededRandom } from "../../src/base/index.ts";
 export { diagram, diagramColumns, plainDiagram } from "./diagram.ts";
 export { type Broken, broken, mistake, type Part, type RunEvent, type Words } from "./part.ts";
-export { type Order, partSteps, runFile } from "./part-steps.ts";
+export { listPartMistakes, type Order, partSteps, runFile } from "./part-steps.ts";
 export { type Run, Trial, type Verdict, withVariable } from "./trial.ts";
 export { without } from "./without.ts";

@@ -1,7 +1,7 @@
 /** Makes the steps of a lab from a part. A check tries the student's file in a thread, and leaves the failing run in the folder. */
 import { namesIn, type Runtime, textOf, within } from "../../src/base/index.ts";
 import { type Language, languages, type Text, wrapped } from "../../src/language/index.ts";
-import type { Evidence, FolderAsked, LabStep } from "../engine/index.ts";
+import type { Evidence, FolderAsked, LabStep, Mistakes } from "../engine/index.ts";
 import { diagram, diagramColumns } from "./diagram.ts";
 import type { Part } from "./part.ts";
 import { picture } from "./picture.ts";
@@ -36,18 +36,23 @@ export function partSteps(part: Part): LabStep<FolderAsked>[] {
       starter: ["starter"],
       fails: starter,
       solution: ["solution"],
-      further: [
-        ...part.mistakes
-          .filter((mistake) => mistake.world === world)
-          .map(({ name, edits, says }) => ({
-            name: `mistake "${name}"`,
-            acts: ["solution" as const, ...edits.map(([from, to]) => ({ edit: part.file, from, to }))],
-            fails: says,
-          })),
-        { name: "solution", acts: ["solution"], check: checkOf(part, world, provenSeeds) },
-      ],
+      thorough: checkOf(part, world, provenSeeds),
     },
   }));
+}
+
+/** Returns the part's mistakes for the steps of `partSteps`. Each is an edit of the solution. */
+export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
+  const list = (world: string) =>
+    mistakes
+      .filter((mistake) => mistake.world === world)
+      .map(({ name, edits, says }) => ({
+        name,
+        acts: ["solution" as const, ...edits.map(([from, to]) => ({ edit: file, from, to }))],
+        fails: says,
+        holdMs: 0,
+      }));
+  return Object.fromEntries(Object.keys(worlds).map((world) => [world, list(world)]));
 }
 
 /** Checks come every two seconds, and the same files always get the same answer. */

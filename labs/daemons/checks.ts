@@ -6,6 +6,10 @@ const workersWanted = 2;
 /** Workers publish every second or two, so this is long enough to see growth. */
 const growthMs = 6000;
 const lookMs = 500;
+const workersEnded = {
+  en: "but a worker has ended, too. Type storm-lab lab reset step",
+  zh: "但有 worker 也结束了。请输入 storm-lab lab reset step",
+};
 
 type Row = Awaited<ReturnType<LabCluster["processes"]>>[number];
 
@@ -57,8 +61,12 @@ export async function counts({ cluster }: Asked): Promise<Evidence> {
 
 export async function goesOnWithoutNimbus(asked: Asked): Promise<Evidence> {
   const rows = await asked.cluster.processes();
-  const isDead = running(rows).every(({ role }) => role !== "nimbus");
-  const life = isDead ? { en: "nimbus is dead", zh: "nimbus 已经死了" } : { en: "nimbus lives", zh: "nimbus 还活着" };
+  const states = rows.filter(({ role }) => role === "nimbus").map(({ state }) => state);
+  const isDead = !states.includes("running") && !states.includes("paused");
+  const alive = states.includes("paused")
+    ? { en: "nimbus is only paused: kill it", zh: "nimbus 只是暂停了：请杀掉它" }
+    : { en: "nimbus lives", zh: "nimbus 还活着" };
+  const life = isDead ? { en: "nimbus is dead", zh: "nimbus 已经死了" } : alive;
   const expected = { en: "nimbus is dead, and words are counted", zh: "nimbus 死了，单词仍在计数" };
   return { ...(await goesOn(asked, "kill-nimbus", rows, isDead, life)), expected };
 }
@@ -78,6 +86,13 @@ export async function goesOnWithoutSupervisor(asked: Asked): Promise<Evidence> {
         };
   const isNoticed = dead.length > 0 && supervisors.length === all - dead.length;
   const expected = { en: "a dead supervisor, whose worker goes on", zh: "一个 supervisor 死了，它的 worker 继续运行" };
+  if (dead.length === all) {
+    const seen = {
+      en: "all supervisors are dead, but the next step needs one. Type storm-lab start supervisor2",
+      zh: "所有 supervisor 都死了，但下一步还需要一个。请输入 storm-lab start supervisor2",
+    };
+    return { met: false, expected, seen, where: "storm-lab ps" };
+  }
   return { ...(await goesOn(asked, "kill-supervisor", rows, isNoticed, life)), expected };
 }
 
@@ -94,7 +109,7 @@ async function goesOn(
   const before = (baselines.get(step) ?? []) as readonly number[];
   const areSame = before.length > 0 && before.every((pid) => workers.some((worker) => worker.pid === pid));
   const met = isBroken && areSame && more > 0;
-  const { en, zh } = going(workers, more);
+  const { en, zh } = areSame ? going(workers, more) : workersEnded;
   return {
     met,
     seen: isBroken ? { en: `${life.en}; ${en}`, zh: `${life.zh}；${zh}` } : life,
@@ -140,14 +155,18 @@ export async function isMoved({ cluster, baselines }: Asked): Promise<Evidence> 
   const places = workers.map(({ id }) => id.replace("worker ", "")).join(", ");
   const isElsewhere = workers.every(({ node }) => !orphaned.includes(node));
   const met = left.length > 0 && isElsewhere && workers.length >= before.length;
+  const advice =
+    orphaned.length === 0
+      ? { en: ". Every supervisor lives: kill supervisor1 first", zh: "。所有 supervisor 都活着：请先杀掉 supervisor1" }
+      : { en: "", zh: "" };
   return {
     met,
     expected: { en: "all workers where a supervisor lives", zh: "所有 worker 都在有 supervisor 的节点上" },
     seen: met
       ? { en: `moved away from ${left.join(", ")}: ${places}`, zh: `已从 ${left.join("、")} 搬走：${places}` }
       : {
-          en: `no worker has moved; running: ${places || "none"}`,
-          zh: `还没有 worker 搬走；正在运行：${places || "无"}`,
+          en: `no worker has moved; running: ${places || "none"}${advice.en}`,
+          zh: `还没有 worker 搬走；正在运行：${places || "无"}${advice.zh}`,
         },
     where: "storm-lab ps",
     ...(met ? { reality: "3" } : {}),

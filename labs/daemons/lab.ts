@@ -11,6 +11,7 @@ import {
   topology,
   workerPids,
 } from "./checks.ts";
+import { mistakes } from "./mistakes.ts";
 
 const kill = (what: string): Act => ["fault", "kill", what];
 const choices = ["1", "2", "3"];
@@ -24,6 +25,7 @@ export const nothingInTheDaemons: ClusterLab = {
   // The lab uses the program of lab 1, which the student knows.
   starter: "five-minutes/starter",
   solution: "five-minutes/starter",
+  mistakes,
   steps: [
     {
       id: "count",

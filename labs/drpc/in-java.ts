@@ -2,6 +2,7 @@
 import { type JavaParts, javaEdit, javaFile, mavenBuild } from "../engine/index.ts";
 import { outlivesWorkers } from "./lab.ts";
 import { answersHere } from "./local-run.ts";
+import { mistakes } from "./mistakes.ts";
 
 const exclamation = ["target/drpc.jar", "org.example.Exclamation"] as const;
 const reach = ["submit", "target/drpc.jar", "org.example.ReachTopology"];
@@ -56,6 +57,36 @@ export const functionCallsInJava: JavaParts = {
         "调用方需要这样一个时限，并且要自己决定是否重新调用。新的 worker 会回答新的调用。",
     ],
   ],
+  mistakes: {
+    ...mistakes,
+    here: [
+      {
+        name: "puts the mark first",
+        acts: [{ ...mark, to: `"!" + ${mark.from}` }, mavenBuild],
+        fails: /: !hello$/,
+      },
+    ],
+    answer: [
+      {
+        name: "always answers hello!",
+        acts: [{ ...mark, from: mark.to, to: '"hello!"' }, mavenBuild, ["submit", ...exclamation, "exclamation-drpc"]],
+        fails: /must come from the argument/,
+        undo: [["kill", "exclamation-drpc", "-w", "0"], mavenBuild],
+      },
+    ],
+    once: [
+      {
+        name: "groups by id alone",
+        acts: [
+          { ...once, to: once.to.replace(', "follower"', "") },
+          ["kill", "reach-drpc", "-w", "0"],
+          mavenBuild,
+          reach,
+        ],
+        fails: /one task counts the whole call/,
+      },
+    ],
+  },
   steps: {
     here: {
       check: answersHere(...exclamation),

@@ -1,6 +1,7 @@
 /** Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks, and while its workers die. */
 import type { Asked, ClusterLab, Evidence } from "../engine/index.ts";
 import { answersHere } from "./local-run.ts";
+import { mistakes } from "./mistakes.ts";
 import { reachOf } from "./solution/follower-graph.ts";
 
 const exclamation = "exclamation-drpc";
@@ -8,6 +9,8 @@ const reach = "reach-drpc";
 const url = "http://baidu.com";
 /** LinearDRPCTopologyBuilder gives this name to the bolt that counts followers. */
 const uniquer = "bolt2";
+/** The bolt before it, which emits the followers. */
+const emitter = "bolt1";
 /** Each task of the previous bolts also sends a report for every call; these are at most this many tuples. */
 const fewTuples = 100;
 const bench = ["drpc", "bench", "--function", "reach", "--arguments", url, "--clients", "4", "--seconds", "20"];
@@ -21,6 +24,7 @@ export const functionCalls: ClusterLab = {
   files: ["exclamation", "count-aggregator", "follower-graph", "get-followers", "get-tweeters", "partial-uniquer"].map(
     (name) => `drpc/solution/${name}.ts`,
   ),
+  mistakes,
   steps: [
     {
       id: "here",
@@ -108,7 +112,13 @@ async function isAnswered({ cluster }: Asked): Promise<Evidence> {
     answer === null
       ? { en: "it was called, and no answer came", zh: "调用了，但没有结果" }
       : { en: `exclamation("hello") is ${answer}`, zh: `exclamation("hello") 的结果是 ${answer}` };
-  return { met: answer === "hello!", expected, seen, where };
+  const other = answer === "hello!" ? await cluster.call("exclamation", "storm") : null;
+  if (other === null || other === "storm!") return { met: other !== null, expected, seen, where };
+  const fixed = {
+    en: `${seen.en}, but exclamation("storm") is ${other}. The answer must come from the argument`,
+    zh: `${seen.zh}，但 exclamation("storm") 的结果是 ${other}。结果必须由参数得出`,
+  };
+  return { met: false, expected, seen: fixed, where };
 }
 
 /** Returns how many tuples each task of the counting bolt has got. Null: the topology does not run. */
@@ -151,8 +161,17 @@ async function countsOnce({ cluster }: Asked): Promise<Evidence> {
   if (running === null) return { met: false, expected, seen: notRunning(reach), where };
   const answer = await cluster.call("reach", url);
   const tasks = running.bolts.find(({ boltId }) => boltId === uniquer)?.tasks ?? 0;
+  const isRight = answer === String(people) && tasks > 1;
+  // Grouped by the request id alone, the answer is right, but one task counts the whole call.
+  if (isRight && (await cluster.readGroupingFields(running.id, uniquer, emitter))?.includes("follower") !== true) {
+    const seen = {
+      en: `reach says ${answer}, but one task counts the whole call. Group by the field follower, too`,
+      zh: `reach 的结果是 ${answer}，但整个调用都由一个 task 计数。请同时按字段 follower 分组`,
+    };
+    return { met: false, expected, seen, where };
+  }
   return {
-    met: answer === String(people) && tasks > 1,
+    met: isRight,
     expected,
     seen: {
       en: answer === null ? "reach was called, and no answer came" : `reach says ${answer}, by ${tasks} tasks`,
@@ -187,6 +206,7 @@ export async function outlivesWorkers(asked: Asked, bad: "failed" | "lost" = "fa
   const failed = now[bad] - (before?.[bad] ?? 0);
   // Java answers its first calls late even without a fault.
   const met = ended.length > 0 && (bad === "lost" ? failed : late + failed) > 0;
+  const advice = met ? { en: "", zh: "" } : { en: ". Were calls running?", zh: "。当时有调用在进行吗？" };
   return {
     met,
     expected: { en: "workers end while reach is called", zh: "reach 正在被调用时，worker 结束了" },
@@ -194,8 +214,8 @@ export async function outlivesWorkers(asked: Asked, bad: "failed" | "lost" = "fa
       ended.length === 0
         ? { en: "no worker of reach-drpc has ended", zh: "reach-drpc 的 worker 都还在" }
         : {
-            en: `${ended.length} workers ended; calls that were answered late: ${late}, that failed: ${failed}`,
-            zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败`,
+            en: `${ended.length} workers ended; calls that were answered late: ${late}, that failed: ${failed}${advice.en}`,
+            zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败${advice.zh}`,
           },
     where: "storm-lab ps",
     ...(met ? { reality: failed > 0 ? "3" : "2" } : {}),

@@ -1,5 +1,5 @@
 /** Lab 16: the student writes what a ZooKeeper server does with a vote. */
-import { partSteps } from "../checker/index.ts";
+import { listPartMistakes, partSteps } from "../checker/index.ts";
 import type { FolderLab } from "../engine/index.ts";
 import { electionPart } from "./part.ts";
 
@@ -8,5 +8,6 @@ export const ownElection: FolderLab = {
   number: 16,
   minutes: 40,
   needs: null,
+  mistakes: listPartMistakes(electionPart),
   steps: [{ id: "votes", kind: "read" }, ...partSteps(electionPart)],
 };

@@ -46,8 +46,28 @@ export class Acts implements AsyncDisposable {
     else await this.#finish(["storm-lab", ...act]);
   }
 
+  /** Saves the files that these acts would write. The returned function restores them, and removes those that were not there. */
+  async snapshot(acts: readonly Act[]): Promise<() => Promise<void>> {
+    const { runtime, folder } = this.#place;
+    const { fs } = runtime;
+    const names = (await Promise.all(acts.map((act) => this.#listWritten(act)))).flat();
+    const saved = new Map<string, Uint8Array | null>();
+    for (const path of names.map((name) => `${folder}/${name}`))
+      saved.set(path, (await fs.stat(path)) === null ? null : await fs.readFile(path));
+    return async () => {
+      for (const [path, bytes] of saved) await (bytes === null ? fs.remove(path) : fs.writeFile(path, bytes));
+    };
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([...this.#running.keys()].map((name) => this.#stop(name)));
+  }
+
+  async #listWritten(act: Act): Promise<string[]> {
+    const { runtime, root, lab, move } = this.#place;
+    if (typeof act === "string") return [...(await labFiles(runtime, root, lab, act, move)).keys()];
+    if ("write" in act) return [this.#moved(act.write)];
+    return "edit" in act ? [this.#moved(act.edit)] : [];
   }
 
   async #lay(which: "starter" | "solution"): Promise<void> {
@@ -64,8 +84,8 @@ export class Acts implements AsyncDisposable {
 
   async #edit(act: EditAct): Promise<void> {
     const { runtime, folder } = this.#place;
-    const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${act.edit}`));
-    await this.#write(act.edit, edited(text, act));
+    const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${this.#moved(act.edit)}`));
+    await this.#write(act.edit, edited(text, { ...act, from: this.#moved(act.from) }));
   }
 
   async #finish(words: readonly string[]): Promise<void> {

@@ -1,8 +1,23 @@
 /** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
 
 export { pause } from "../../src/base/index.ts";
+export { translateScheduling } from "../../src/language/index.ts";
+export { describeError } from "./error-text.ts";
 export { type JavaParts, javaEdit, javaFile, mavenBuild, withJava } from "./java-lab.ts";
-export type { Act, Asked, Check, ClusterLab, EditAct, Evidence, FolderAsked, FolderLab, Lab, LabStep } from "./lab.ts";
+export type {
+  Act,
+  Asked,
+  Check,
+  ClusterLab,
+  EditAct,
+  Evidence,
+  FolderAsked,
+  FolderLab,
+  Lab,
+  LabStep,
+  Mistake,
+  Mistakes,
+} from "./lab.ts";
 export { LabCluster, spoutError } from "./lab-cluster.ts";
 export {
   clearFolder,
@@ -20,6 +35,7 @@ export { LineFile } from "./line-file.ts";
 export { findLabAt, type LabEvent, type LabProgress, noProgress, type Progress, progressAfter } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { labReport, reportHtml, reportMarkdown } from "./report.ts";
+export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
 export { stepWords } from "./step-words.ts";
 export { foreignImports, labFaults, proveLab, type StageReport } from "./verify.ts";

@@ -1,7 +1,7 @@
 /** Makes the Java form of a lab. It has the same steps and checks, and a Maven project in the lab's folder `java`. */
 import type { Act, ClusterLab, EditAct, LabStep } from "./lab.ts";
 
-export interface JavaParts extends Required<Pick<ClusterLab, "words" | "edits" | "files">> {
+export interface JavaParts extends Required<Pick<ClusterLab, "words" | "edits" | "files" | "mistakes">> {
   /** What differs in a step, by its id. */
   readonly steps: Readonly<Record<string, Pick<LabStep, "check" | "proof">>>;
 }

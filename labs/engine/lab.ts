@@ -49,6 +49,28 @@ interface LabParts<Given extends FolderAsked> {
   /** Pieces of the lab's texts and files, each with what the student reads instead. They are replaced in this order. */
   readonly words?: readonly (readonly [from: string | RegExp, to: string])[];
   readonly steps: readonly LabStep<Given>[];
+  readonly mistakes: Mistakes;
+}
+
+/** For each step with a check, by its id: the half-right answers that students give, or the reason why `lab verify` can try none. */
+export type Mistakes = Readonly<Record<string, readonly Mistake[] | { readonly none: string }>>;
+
+/**
+ * A half-right answer. `lab verify` gives it after the step's `starter` and before its `solution`, and the check must never succeed. The
+ * files that `acts` write are restored afterwards. What they change on the cluster stays, unless `undo` takes it back.
+ */
+export interface Mistake {
+  /** What the student does, such as "anchors no word". */
+  readonly name: string;
+  readonly acts: readonly Act[];
+  /** Must match what the check reports in the end, in English. */
+  readonly fails: RegExp;
+  /** How long the check must go on reporting this. Default: 1000. With 0 it is asked once: it reads only files. */
+  readonly holdMs?: number;
+  /** Runs after the files are restored. */
+  readonly undo?: readonly Act[];
+  /** True: the step begins again after `undo`, with a new baseline, as after `lab reset step`. */
+  readonly resetsStep?: boolean;
 }
 
 export interface LabNeeds {
@@ -117,17 +139,8 @@ export interface Proof {
   readonly fails: RegExp;
   /** Does the step. */
   readonly solution: readonly Act[];
-  /** What is proven after the solution. Each is checked once, or, on a cluster, until the result is as intended. */
-  readonly further?: readonly FurtherProof[];
-}
-
-interface FurtherProof {
-  readonly name: string;
-  readonly acts: readonly Act[];
-  /** Default: the step's check. */
-  readonly check?: Check<FolderAsked>;
-  /** Absent: the check must succeed. */
-  readonly fails?: RegExp;
+  /** A more thorough check than the step's own, which the solution must pass, too. It is asked once. */
+  readonly thorough?: Check<FolderAsked>;
 }
 
 /** An action of a student: a storm-lab command that runs to its end, the lab's files written into the folder, or one of these. */

@@ -1,12 +1,12 @@
 /**
  * Proves labs, for authors and CI. A lab must be complete. At the beginning of a step its check must fail with the intended words, and when
- * the step is done it must succeed.
+ * the step is done it must succeed. In between, it must refuse each half-right answer.
  */
 import { messageOf, pause } from "../../src/base/index.ts";
 import { languages } from "../../src/language/index.ts";
 import { type ActPlace, Acts } from "./acts.ts";
 import { givenTo, type OpenCluster } from "./asking.ts";
-import type { Act, Asked, Evidence, Lab, LabStep } from "./lab.ts";
+import type { Act, Asked, Evidence, Lab, LabStep, Mistake } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import type { LabTexts } from "./lab-files.ts";
 import { hintsPerStep } from "./session.ts";
@@ -14,7 +14,7 @@ import { hintsPerStep } from "./session.ts";
 export interface StageReport {
   readonly lab: string;
   readonly step: string;
-  /** `starter`, `solution`, or the name of a further proof. */
+  /** `starter`, `solution`, or `mistake "NAME"`. */
   readonly stage: string;
   readonly ok: boolean;
   readonly seen: string;
@@ -35,6 +35,8 @@ const fetchedMs = 60_000;
 const metLooksMax = 10;
 /** A lab in which the student writes a part names at least this many mistakes. */
 const mistakesMin = 6;
+/** Workers publish about every second, so a state that lasts this long is no mere stop on the way. */
+const defaultHoldMs = 1000;
 
 /** Returns what is wrong with the labs' files; empty: nothing. */
 export function labFaults(labs: readonly Lab[], texts: ReadonlyMap<string, LabTexts>): string[] {
@@ -42,7 +44,9 @@ export function labFaults(labs: readonly Lab[], texts: ReadonlyMap<string, LabTe
     ...doubled(labs.map(({ id }) => id)).map((id) => `two labs are called ${id}`),
     ...doubled(labs.map(({ number }) => String(number))).map((number) => `two labs have the number ${number}`),
     ...labs.flatMap((lab) =>
-      [...stepFaults(lab), ...textFaults(lab, texts.get(lab.id))].map((fault) => `${lab.id}: ${fault}`),
+      [...stepFaults(lab), ...findMistakeFaults(lab), ...textFaults(lab, texts.get(lab.id))].map(
+        (fault) => `${lab.id}: ${fault}`,
+      ),
     ),
   ];
 }
@@ -79,16 +83,20 @@ export async function proveLab(proving: Proving): Promise<boolean> {
     if (proof === undefined) continue;
     const intended = (evidence: Evidence) => !evidence.met && proof.fails.test(evidence.seen.en);
     if (!(await stage(proving, step, given, "starter", intended))) return false;
+    const mistakes = lab.mistakes[step.id] ?? [];
+    for (const mistake of "none" in mistakes ? [] : mistakes) {
+      const restore = await acts.snapshot(mistake.acts);
+      for (const each of mistake.acts) await act(each);
+      if (!(await proveMistake(proving, step, given, mistake))) return false;
+      await restore();
+      for (const each of mistake.undo ?? []) await act(each);
+      if (mistake.resetsStep === true) baselines.set(step.id, await step.baseline?.(await given()));
+    }
     for (const each of proof.solution) await act(each);
     if (!(await stage(proving, step, given, "solution", ({ met }) => met))) return false;
-    for (const { name, acts: further, check, fails } of proof.further ?? []) {
-      for (const each of further) await act(each);
-      const wanted = ({ met, seen }: Evidence) => (fails === undefined ? met : !met && fails.test(seen.en));
-      // A cluster needs some time to show the result. Files alone always give the same answer.
-      const limitMs = lab.needs === null ? 0 : stageMs;
-      const ok = await stage(proving, check === undefined ? step : { ...step, check }, given, name, wanted, limitMs);
-      if (!ok || proving.interrupted.aborted) return false;
-    }
+    if (proof.thorough === undefined) continue;
+    const ok = await stage(proving, { ...step, check: proof.thorough }, given, "solution", ({ met }) => met, 0);
+    if (!ok || proving.interrupted.aborted) return false;
   }
   return true;
 }
@@ -140,6 +148,28 @@ async function stage(
   }
 }
 
+/** A student's step is done at the first check that succeeds. So one success is enough to show that the lab judges wrongly. */
+async function proveMistake(
+  { lab, runtime: { clock, timers }, interrupted, onStage }: Proving,
+  step: LabStep,
+  given: () => Promise<Asked>,
+  { name, fails, holdMs = defaultHoldMs }: Mistake,
+): Promise<boolean> {
+  const deadlineMs = clock.monotonicMs() + (holdMs === 0 ? 0 : stageMs);
+  let sinceMs: number | null = null;
+  for (;;) {
+    const { met, seen } = await asked(step, given);
+    const nowMs = clock.monotonicMs();
+    sinceMs = !met && fails.test(seen.en) ? (sinceMs ?? nowMs) : null;
+    const ok = sinceMs !== null && nowMs - sinceMs >= holdMs;
+    if (ok || met || interrupted.aborted || nowMs >= deadlineMs) {
+      onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en });
+      return ok && !interrupted.aborted;
+    }
+    await pause(timers, lookMs, interrupted);
+  }
+}
+
 async function asked(step: LabStep, given: () => Promise<Asked>): Promise<Evidence> {
   try {
     return await (step.check as NonNullable<LabStep["check"]>)(await given());
@@ -151,10 +181,7 @@ async function asked(step: LabStep, given: () => Promise<Asked>): Promise<Eviden
 
 function stepFaults({ steps }: Lab): string[] {
   const asks = ({ kind }: LabStep) => kind === "do" || kind === "break" || kind === "observe";
-  const mistakes = steps.flatMap(({ proof }) => proof?.further ?? []).filter(({ fails }) => fails !== undefined).length;
-  const hasPart = steps.some(({ promises }) => promises !== undefined);
   return [
-    ...(hasPart && mistakes < mistakesMin ? [`it proves ${mistakes} typical mistakes of ${mistakesMin}`] : []),
     ...doubled(steps.map(({ id }) => id)).map((id) => `two steps are called ${id}`),
     ...steps.flatMap((step, index) => [
       ...(asks(step) === (step.check !== undefined)
@@ -172,6 +199,30 @@ function stepFaults({ steps }: Lab): string[] {
         ? [`${step.id}: no step reveals what comes of it`]
         : []),
     ]),
+  ];
+}
+
+/** Read steps and predictions are not judged, so they need no mistakes. */
+function findMistakeFaults({ steps, mistakes }: Lab): string[] {
+  const checked = steps.filter(({ check }) => check !== undefined);
+  const count = (id: string) => {
+    const entry = mistakes[id] ?? [];
+    return "none" in entry ? 0 : entry.length;
+  };
+  const hasReason = (id: string) => {
+    const entry = mistakes[id] ?? [];
+    return "none" in entry && entry.none !== "";
+  };
+  const worlds = checked.filter(({ promises }) => promises !== undefined);
+  const ofPart = worlds.reduce((sum, { id }) => sum + count(id), 0);
+  return [
+    ...(worlds.length > 0 && ofPart < mistakesMin ? [`it proves ${ofPart} typical mistakes of ${mistakesMin}`] : []),
+    ...checked
+      .filter(({ id }) => count(id) === 0 && !hasReason(id))
+      .map(({ id }) => `${id}: it has no half-right answer in mistakes, and no reason for that`),
+    ...Object.keys(mistakes)
+      .filter((id) => !checked.some((step) => step.id === id))
+      .map((id) => `mistakes names ${id}, which is no step with a check`),
   ];
 }
 

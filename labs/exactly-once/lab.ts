@@ -1,5 +1,6 @@
 /** Lab 14: the same text is counted at most once, at least once and exactly once, while the worker dies at the same places. */
 import type { Act, Asked, ClusterLab, Evidence } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 /** Source: starter/text.ts. */
 const lines = 2000;
@@ -18,6 +19,7 @@ export const exactlyOnce: ClusterLab = {
   needs: { cluster: true, supervisors: 1, freeSlots: 3 },
   topologies: ways,
   edits: [{ edit: "once.ts", from: '"words", "none"', to: '"words", "opaque"' }],
+  mistakes,
   steps: [
     { id: "guess-most", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -61,6 +63,8 @@ export const exactlyOnce: ClusterLab = {
 interface Count {
   readonly sent: number;
   readonly counted: number;
+  /** The number that the student has given to the run. */
+  readonly run: number;
 }
 
 /** Returns null when the topology does not run. */
@@ -69,7 +73,7 @@ async function countOf({ cluster }: Asked, way: Way): Promise<Count | null> {
   if (running === null) return null;
   const published = await cluster.published(running.id);
   const highest = (name: string) => Math.max(0, ...published.flatMap(({ results }) => results[name] ?? []).map(Number));
-  return { sent: highest("sent"), counted: highest("counted") };
+  return { sent: highest("sent"), counted: highest("counted"), run: highest("run") };
 }
 
 async function isCounted(asked: Asked, way: Way, holds: (counted: number) => boolean): Promise<Evidence> {
@@ -94,6 +98,14 @@ async function areCountedTogether(asked: Asked): Promise<Evidence> {
   if (absent !== undefined) return { met: false, expected, seen: notRunning(absent), where };
   const [most, least, once] = counts as [Count, Count, Count];
   const isOver = [most, least, once].every(({ sent }) => sent === lines);
+  if (isOver && (most.run !== least.run || least.run !== once.run)) {
+    const runs = `most ${most.run}, least ${least.run}, once ${once.run}`;
+    const seen = {
+      en: `these are different runs: ${runs}. Submit all three with the same new number`,
+      zh: `这不是同一次运行：${runs}。请用同一个新编号提交这三个 topology`,
+    };
+    return { met: false, expected, seen, where };
+  }
   const met = isOver && most.counted < words && least.counted > words && once.counted === words;
   const seen = {
     en: `the text has ${words} words; at most once ${most.counted}, at least once ${least.counted}, exactly once ${once.counted}`,

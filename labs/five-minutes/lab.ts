@@ -1,5 +1,6 @@
 /** Lab 1: within five minutes, a cluster starts, counts words, loses its workers and gets them back. */
-import type { Asked, ClusterLab, Evidence, LabCluster } from "../engine/index.ts";
+import { type Asked, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 const topology = "five-minutes";
 const workersWanted = 2;
@@ -12,6 +13,7 @@ export const fiveMinutes: ClusterLab = {
   needs: { cluster: false, supervisors: 0, freeSlots: 0 },
   topologies: [topology],
   solution: "five-minutes/starter",
+  mistakes,
   steps: [
     {
       id: "up",
@@ -99,11 +101,14 @@ async function counts({ cluster }: Asked): Promise<Evidence> {
 interface Seat {
   readonly pid: number;
   readonly place: string;
+  readonly topologyId: string | undefined;
 }
 
 async function seats(cluster: LabCluster): Promise<Seat[]> {
   const workers = await cluster.workers(topology);
-  return workers.flatMap(({ pid, node, ports }) => (pid === null ? [] : [{ pid, place: `${node}:${ports[0]}` }]));
+  return workers.flatMap(({ pid, node, ports, topology: id }) =>
+    pid === null ? [] : [{ pid, place: `${node}:${ports[0]}`, topologyId: id ?? undefined }],
+  );
 }
 
 function killedSeats(baselines: Asked["baselines"]): readonly Seat[] {
@@ -114,9 +119,13 @@ async function isKilled({ cluster, baselines }: Asked): Promise<Evidence> {
   const before = killedSeats(baselines).map(({ pid }) => pid);
   const now = (await seats(cluster)).map(({ pid }) => pid);
   const ended = before.filter((pid) => !now.includes(pid));
+  const expected = { en: "a worker process has ended", zh: "有一个 worker 进程结束了" };
+  const [first] = killedSeats(baselines);
+  const resubmit = describeResubmit(topology, first?.topologyId, (await cluster.topology(topology))?.id);
+  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
   return {
     met: ended.length > 0,
-    expected: { en: "a worker process has ended", zh: "有一个 worker 进程结束了" },
+    expected,
     seen:
       ended.length > 0
         ? { en: `gone: ${ended.join(", ")}`, zh: `已经不在了：${ended.join("、")}` }

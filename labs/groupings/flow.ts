@@ -4,6 +4,7 @@ import { isSystemId } from "../../src/client/ui-picture.ts";
 import type { Evidence, LabCluster } from "../engine/index.ts";
 
 export interface Flow {
+  readonly topologyId: string;
   /** How many tuples the spout has emitted on each stream. */
   readonly emitted: Readonly<Record<string, number>>;
   readonly readers: readonly Reader[];
@@ -35,7 +36,7 @@ export async function flowOf(cluster: LabCluster, name: string): Promise<Flow | 
   const running = await cluster.topology(name);
   if (running === null) return null;
   const [graph, published] = await Promise.all([cluster.ui.graph(running.id), cluster.published(running.id)]);
-  if (published.length < running.workersTotal) return { emitted: {}, readers: [] };
+  if (published.length < running.workersTotal) return { topologyId: running.id, emitted: {}, readers: [] };
   const kept = Object.assign({}, ...published.flatMap(({ results }) => results.baskets ?? []));
   const tasks = published.flatMap((report, worker) => report.tasks.map((task) => ({ ...task, worker })));
   const tasksOf = (bolt: string) =>
@@ -55,7 +56,11 @@ export async function flowOf(cluster: LabCluster, name: string): Promise<Flow | 
         tasks: tasksOf(bolt),
       })),
   );
-  return { emitted: tasks.find(({ kind }) => kind === "spout")?.emittedByStream ?? {}, readers };
+  return {
+    topologyId: running.id,
+    emitted: tasks.find(({ kind }) => kind === "spout")?.emittedByStream ?? {},
+    readers,
+  };
 }
 
 export function total({ tasks }: Reader): number {

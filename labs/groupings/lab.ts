@@ -1,6 +1,9 @@
 /** Lab 3: which task gets a tuple, with shuffle, localOrShuffle, fields, all and global grouping, and with a named stream. */
-import type { Act, Check, Evidence, Lab } from "../engine/index.ts";
+import type { Act, Check, Evidence, Lab, LabCluster } from "../engine/index.ts";
 import { allInOneTask, baskets, type Flow, flowOf, type Reader, spread, total, workersReached } from "./flow.ts";
+import { mistakes } from "./mistakes.ts";
+
+type Verdict = Omit<Evidence, "expected" | "where">;
 
 const topology = "groupings";
 const submit: Act = ["submit", "topology.ts"];
@@ -8,6 +11,31 @@ const kill: Act = ["kill", topology, "-w", "0"];
 const again: readonly Act[] = [kill, "starter", submit];
 const finished: readonly Act[] = [kill, "solution", submit];
 const where = 'storm-lab logs groupings   storm-lab logs groupings --grep "banana 13"';
+/** Source: starter/fruit-spout.ts. */
+const fruits = 100;
+
+const advice = {
+  loadAware: {
+    en: "Shuffle stays in one worker: set topology.disable.loadaware.messaging",
+    zh: "shuffle 只送到一个 worker：请设置 topology.disable.loadaware.messaging",
+  },
+  byKind: {
+    en: "Other fields may send a kind to several tasks: group by kind alone",
+    zh: "按别的字段分组，同一种水果可能到多个 task：请只按 kind 分组",
+  },
+  moreTasks: {
+    en: "With one task, all groupings do the same: give the bolt 4 tasks",
+    zh: "只有一个 task 时，各种 grouping 没有区别：请给这个 bolt 4 个 task",
+  },
+  byChance: {
+    en: "This task gets all only because it is in the spout's worker: choose a grouping that promises it",
+    zh: "这个 task 收到全部水果，只是因为它和 spout 在同一个 worker 里：请选一种能保证这一点的 grouping",
+  },
+  bothStreams: {
+    en: "The spout emits fruits on both streams: is the else missing?",
+    zh: "spout 把同一个水果发到了两个 stream：是不是漏了 else？",
+  },
+} as const;
 
 export const whoGetsTheTuple: Lab = {
   id: "groupings",
@@ -40,6 +68,7 @@ export const whoGetsTheTuple: Lab = {
 `,
     },
   ],
+  mistakes,
   steps: [
     { id: "guess-shuffle", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -73,7 +102,8 @@ export const whoGetsTheTuple: Lab = {
           if (shuffled === undefined) return { met: false, seen: noReader("shuffle") };
           const met =
             workersReached(near) === 1 && shuffled.tasks.length > 1 && shuffled.tasks.every(({ got }) => got > 0);
-          return { met, seen: spread(shuffled, near) };
+          const isLocal = workersReached(shuffled) === 1;
+          return { met, seen: advise(spread(shuffled, near), isLocal, advice.loadAware) };
         },
       ),
       proof: { fails: /^no bolt reads by localOrShuffle/, solution: finished },
@@ -84,14 +114,18 @@ export const whoGetsTheTuple: Lab = {
       kind: "do",
       check: ofFlow(
         { en: "each kind of fruit in one task only", zh: "每种水果只在一个 task 里" },
-        ({ readers, emitted }) => {
+        async ({ topologyId, readers, emitted }, cluster) => {
           // Storm's protocol writes global grouping as fields grouping without fields.
           const found = readers.find((reader) => reader.grouping === "fields" && !allInOneTask(reader, emitted));
           if (found === undefined) return { met: false, seen: noReader("fields") };
           const kinds = found.tasks.flatMap(({ basket }) => Object.keys(basket));
+          // There are four kinds and four tasks, so a grouping by number keeps each kind together, too, by chance.
+          const fields = await cluster.readGroupingFields(topologyId, found.bolt, "fruits");
+          const isScattered = new Set(kinds).size < kinds.length || fields?.join() !== "kind";
+          const isAlone = found.tasks.length === 1;
           return {
-            met: total(found) > 0 && total(found) === emitted[found.stream] && new Set(kinds).size === kinds.length,
-            seen: baskets(found),
+            met: total(found) > 0 && total(found) === emitted[found.stream] && !isScattered && !isAlone,
+            seen: advise(advise(baskets(found), isScattered, advice.byKind), isAlone, advice.moreTasks),
             reality: found.tasks.some(({ got }) => got === 0) ? "2" : "1",
           };
         },
@@ -109,7 +143,7 @@ export const whoGetsTheTuple: Lab = {
           if (found === undefined) return { met: false, seen: noReader("all") };
           const met =
             found.tasks.length > 1 && found.tasks.every(({ got }) => got > 0 && got === emitted[found.stream]);
-          return { met, seen: spread(found) };
+          return { met, seen: advise(spread(found), found.tasks.length === 1, advice.moreTasks) };
         },
       ),
       proof: { starter: again, fails: /^no bolt reads by all/, solution: finished },
@@ -123,8 +157,12 @@ export const whoGetsTheTuple: Lab = {
           zh: "有一个 bolt，task 有好几个，全部水果却只送到其中一个",
         },
         ({ readers, emitted }) => {
-          const found = readers.find((reader) => allInOneTask(reader, emitted));
-          if (found !== undefined) return { met: true, seen: spread(found) };
+          const found = readers.filter((reader) => allInOneTask(reader, emitted));
+          const global = found.find(({ grouping }) => !grouping.endsWith("shuffle"));
+          if (global !== undefined) return { met: true, seen: spread(global) };
+          if (found.length > 0) return { met: false, seen: advise(spread(...found), true, advice.byChance) };
+          const alone = readers.find(({ tasks }) => tasks.length === 1);
+          if (alone !== undefined) return { met: false, seen: advise(spread(alone), true, advice.moreTasks) };
           const seen = { en: "no bolt gets all in a single task", zh: "没有哪个 bolt 把全部水果收在一个 task 里" };
           return { met: false, seen };
         },
@@ -147,7 +185,9 @@ export const whoGetsTheTuple: Lab = {
             };
             return { met: false, seen };
           }
-          const met = total(named) > 0 && total(named) === emitted[named.stream];
+          const sent = Object.values(emitted).reduce((sum, count) => sum + count, 0);
+          if (sent > fruits) return { met: false, seen: advise(spread(named), true, advice.bothStreams) };
+          const met = sent === fruits && total(named) > 0 && total(named) === emitted[named.stream];
           const one = readers.find((reader) => reader.stream === "default" && allInOneTask(reader, emitted));
           return one === undefined ? { met, seen: spread(named) } : { met, seen: spread(one, named), reality: "2" };
         },
@@ -157,6 +197,10 @@ export const whoGetsTheTuple: Lab = {
     },
   ],
 };
+
+function advise(seen: Evidence["seen"], applies: boolean, { en, zh }: Evidence["seen"]): Evidence["seen"] {
+  return applies ? { en: `${seen.en}. ${en}`, zh: `${seen.zh}。${zh}` } : seen;
+}
 
 /** Returns the reader of the stream without a name. */
 function readerBy(readers: readonly Reader[], grouping: string): Reader | undefined {
@@ -168,7 +212,10 @@ function noReader(grouping: string): Evidence["seen"] {
 }
 
 /** Nothing flows while no topology runs, or while its workers start. */
-function ofFlow(expected: Evidence["expected"], judge: (flow: Flow) => Omit<Evidence, "expected" | "where">): Check {
+function ofFlow(
+  expected: Evidence["expected"],
+  judge: (flow: Flow, cluster: LabCluster) => Verdict | Promise<Verdict>,
+): Check {
   return async ({ cluster }) => {
     const flow = await flowOf(cluster, topology);
     if (flow === null || Object.keys(flow.emitted).length === 0) {
@@ -178,6 +225,6 @@ function ofFlow(expected: Evidence["expected"], judge: (flow: Flow) => Omit<Evid
           : { en: "groupings has emitted nothing yet", zh: "groupings 还没有发出任何水果" };
       return { met: false, expected, seen, where };
     }
-    return { expected, where, ...judge(flow) };
+    return { expected, where, ...(await judge(flow, cluster)) };
   };
 }

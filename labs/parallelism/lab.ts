@@ -1,5 +1,8 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
+
 import type { Act, Asked, Check, Evidence, Lab, LabCluster } from "../engine/index.ts";
+import { translateScheduling } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 type Found = Omit<Evidence, "expected" | "where">;
 type Running = NonNullable<Awaited<ReturnType<LabCluster["topology"]>>>;
@@ -24,6 +27,7 @@ export const workersExecutorsTasks: Lab = {
     { edit: "topology.ts", from: "4 tasks. 2", to: "8 tasks. 2" },
     { edit: "topology.ts", from: "4 个 task", to: "8 个 task" },
   ],
+  mistakes,
   steps: [
     { id: "guess-tasks", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -181,13 +185,16 @@ async function findsNoSlot({ cluster }: Asked): Promise<Evidence> {
   const { status, workersTotal, schedulerInfo } = running;
   const met = workersTotal === 0 && slotsFree === 0;
   // Apache Storm's scheduler gives no reason.
-  const why = schedulerInfo ?? "no slot is free";
+  const why =
+    schedulerInfo === null
+      ? { en: `${slotsFree} slots are free`, zh: `空闲 slot 有 ${slotsFree} 个` }
+      : { en: schedulerInfo, zh: translateScheduling(schedulerInfo, "zh") };
   return {
     met,
     expected,
     seen: {
-      en: `second is ${status} on ${workersTotal} workers: ${why}`,
-      zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why}`,
+      en: `second is ${status} on ${workersTotal} workers: ${why.en}`,
+      zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why.zh}`,
     },
     where,
     ...(met ? { reality: "3" } : {}),

@@ -1,5 +1,13 @@
 /** Lab 12: a bolt in Python. It is a process beside the worker: what it says, and what happens to its tuples when it dies. */
-import type { Act, Asked, ClusterLab, Evidence, LabCluster } from "../engine/index.ts";
+import {
+  type Act,
+  type Asked,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  type LabCluster,
+} from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 const topology = "python";
 const submit: Act = ["submit", "topology.ts"];
@@ -8,6 +16,8 @@ const log = 'storm-lab logs python --grep "splitting in process"';
 const nothingRuns = { en: "no topology python runs", zh: "没有名为 python 的 topology 在运行" };
 /** The splitter writes this into the worker's log, after the time. */
 const ofSplitter = "splitting in process [0-9]+";
+/** Source: starter/topology.ts. */
+const allWords = "the cow jumped over the moon an apple a day keeps the doctor away".split(" ");
 
 export const boltInPython: ClusterLab = {
   id: "python",
@@ -16,6 +26,7 @@ export const boltInPython: ClusterLab = {
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
   programs: ["python3"],
   topologies: [topology],
+  mistakes,
   steps: [
     { id: "guess-place", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -53,6 +64,7 @@ interface Splitter {
   readonly worker: number;
   /** The id of the process that the worker has started. */
   readonly pid: number;
+  readonly topologyId: string;
 }
 
 /** Returns the newest splitter. Null: none has reported. */
@@ -63,7 +75,7 @@ async function splitterOf(cluster: LabCluster): Promise<Splitter | null> {
   if (running === null || worker?.pid === undefined || worker.pid === null || slot === undefined) return null;
   const text = await cluster.workerLog(running.id, slot.host, slot.port);
   const pid = [...text.matchAll(new RegExp(ofSplitter, "g"))].at(-1)?.[0].match(/\d+$/)?.[0];
-  return pid === undefined ? null : { worker: worker.pid, pid: Number(pid) };
+  return pid === undefined ? null : { worker: worker.pid, pid: Number(pid), topologyId: running.id };
 }
 
 /** Returns the count of each word. Null: no topology runs, or nothing was counted yet. */
@@ -94,9 +106,18 @@ async function countsWords({ cluster }: Asked): Promise<Evidence> {
   const counts = await countsOf(cluster);
   if (counts === null) return { met: false, expected, seen: nothingRuns, where };
   const words = Object.keys(counts);
-  const whole = words.find((word) => word.includes(" "));
+  const whole = words.find((word) => word.trim().includes(" "));
   if (whole !== undefined) {
     const seen = { en: `counted as one word: "${whole}"`, zh: `被当成一个单词来计数："${whole}"` };
+    return { met: false, expected, seen, where };
+  }
+  const missing = words.length === 0 ? undefined : allWords.find((word) => !words.includes(word));
+  if (missing !== undefined) {
+    const some = words.slice(0, 3).map((word) => `"${word}"`);
+    const seen = {
+      en: `"${missing}" is not counted, only words such as ${some.join(", ")}`,
+      zh: `没有数到 "${missing}"，只数到了 ${some.join("、")} 这样的词`,
+    };
     return { met: false, expected, seen, where };
   }
   const seen = {
@@ -109,6 +130,8 @@ async function countsWords({ cluster }: Asked): Promise<Evidence> {
 async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
   const expected = { en: "another process splits, and words are counted", zh: "换了一个进程在拆分，单词继续计数" };
   const before = baselines.get("death") as Splitter | null | undefined;
+  const resubmit = describeResubmit(topology, before?.topologyId, (await cluster.topology(topology))?.id);
+  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };
   const now = await splitterOf(cluster);
   if (now === null) return { met: false, expected, seen: { en: "nobody splits", zh: "没有进程在拆分" }, where: log };
   if (before === null || before === undefined || now.pid === before.pid) {

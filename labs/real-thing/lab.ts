@@ -2,7 +2,8 @@
  * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back. It shows what is the same and what
  * differs.
  */
-import type { Asked, ClusterLab, Evidence, LabCluster } from "../engine/index.ts";
+import { type Asked, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 const words = "five-minutes";
 const shouting = "exclamation-drpc";
@@ -22,6 +23,7 @@ export const realThing: ClusterLab = {
   starter: "five-minutes/starter",
   solution: "five-minutes/starter",
   files: ["drpc/solution/exclamation.ts", "drpc/solution/exclaim-bolt.ts"],
+  mistakes,
   steps: [
     {
       id: "ours",
@@ -50,7 +52,7 @@ export const realThing: ClusterLab = {
     {
       id: "death",
       kind: "break",
-      baseline: ({ cluster }) => pidsOf(cluster),
+      baseline: async ({ cluster }) => ({ pids: await pidsOf(cluster), id: (await cluster.topology(words))?.id }),
       check: startsAgain,
       reveals: "guess-death",
       proof: { fails: /^the workers are still/, solution: [["fault", "kill", "worker"]] },
@@ -103,15 +105,21 @@ async function pidsOf(cluster: LabCluster): Promise<number[]> {
 }
 
 async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
-  const before = (baselines.get("death") ?? []) as readonly number[];
+  const { pids: before = [], id } = (baselines.get("death") ?? {}) as {
+    readonly pids?: readonly number[];
+    readonly id?: string;
+  };
   const now = await pidsOf(cluster);
   const running = await cluster.topology(words);
+  const expected = { en: "new workers count words", zh: "新的 worker 在数单词" };
+  const resubmit = describeResubmit(words, id, running?.id);
+  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
   const isNew = now.length > 0 && now.every((pid) => !before.includes(pid));
   const met = isNew && running !== null && (await cluster.sumOf("counted", running.id)) > 0;
   const [old, fresh] = [before.join(", "), now.join(", ")];
   return {
     met,
-    expected: { en: "new workers count words", zh: "新的 worker 在数单词" },
+    expected,
     seen: isNew
       ? { en: `workers ${old} have ended; now there are ${fresh}`, zh: `worker ${old} 结束了；现在是 ${fresh}` }
       : { en: `the workers are still ${fresh}`, zh: `worker 还是 ${fresh}` },

@@ -1,7 +1,10 @@
 /** Lab 17: the student writes a scheduler, and the real nimbus runs it. */
+
 import { schedulerFaultIn, schedulerFileOf } from "../../src/conf/index.ts";
 import { partSteps } from "../checker/index.ts";
 import type { Act, Asked, Check, ClusterLab, Evidence } from "../engine/index.ts";
+import { translateScheduling } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 import { schedulerPart } from "./part.ts";
 
 const topology = "placed";
@@ -15,6 +18,7 @@ export const ownScheduler: ClusterLab = {
   needs: { cluster: true, supervisors: 2, freeSlots: 2 },
   topologies: [topology],
   files: ["topology.ts", "fruit-spout.ts", "basket-bolt.ts"].map((name) => `groupings/starter/${name}`),
+  mistakes,
   steps: [
     ...partSteps(schedulerPart),
     {
@@ -40,17 +44,31 @@ export const ownScheduler: ClusterLab = {
     {
       id: "back",
       kind: "do",
-      check: async ({ cluster }) => {
-        const file = schedulerFileOf(cluster.layout.spec.storm);
-        const seen = file === null ? stormsOwn : { en: `nimbus uses ${file}`, zh: `nimbus 用的是 ${file}` };
-        return { met: file === null, expected: stormsOwn, seen, where: "storm-lab remoteconfvalue storm.scheduler" };
+      check: isGivenBack,
+      proof: {
+        fails: /^nimbus uses .*scheduler\.ts$/,
+        solution: [
+          ["up", "--scheduler", "default"],
+          ["kill", topology, "-w", "0"],
+        ],
       },
-      proof: { fails: /^nimbus uses .*scheduler\.ts$/, solution: [["up", "--scheduler", "default"]] },
     },
   ],
 };
 
 const stormsOwn = { en: "nimbus uses Storm's scheduler", zh: "nimbus 用的是 Storm 的调度器" };
+
+async function isGivenBack({ cluster }: Asked): Promise<Evidence> {
+  const expected = { en: `${stormsOwn.en}, and placed is gone`, zh: `${stormsOwn.zh}，placed 已经终止` };
+  const file = schedulerFileOf(cluster.layout.spec.storm);
+  if (file !== null) {
+    const seen = { en: `nimbus uses ${file}`, zh: `nimbus 用的是 ${file}` };
+    return { met: false, expected, seen, where: "storm-lab remoteconfvalue storm.scheduler" };
+  }
+  const met = (await cluster.topology(topology)) === null;
+  const running = { en: `${stormsOwn.en}, but placed still runs`, zh: `${stormsOwn.zh}，但 placed 还在运行` };
+  return { met, expected, seen: met ? expected : running, where: "storm-lab list" };
+}
 
 function isPlaced(shouldFail: boolean, expected: Evidence["expected"]): Check {
   return async ({ cluster }: Asked) => {
@@ -63,7 +81,7 @@ function isPlaced(shouldFail: boolean, expected: Evidence["expected"]): Check {
     if (slots.length < 2 || status === "")
       return unmet({
         en: `${slots.length} of 2 workers run. ${status}`,
-        zh: `2 个 worker 中有 ${slots.length} 个在运行。${status}`,
+        zh: `2 个 worker 中有 ${slots.length} 个在运行。${translateScheduling(status, "zh")}`,
       });
     const fault = schedulerFaultIn(status);
     const seen = {

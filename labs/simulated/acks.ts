@@ -33,6 +33,13 @@ export async function isTwice(asked: FolderAsked): Promise<Evidence> {
     zh: `${told.zh}；“hello” 被数了 ${counted} 次`,
   };
   const met = acked > 0 && failed > 0 && counted > 1;
+  if (met && Object.values(counts).some((count) => count < 2)) {
+    const word = {
+      en: `${seen.en}. But you have lost a word, not an ack. Delete ${file}, and drop a message to the acker`,
+      zh: `${seen.zh}。但你丢掉的是单词，不是 ack。请删除 ${file}，再丢掉一条发给 acker 的消息`,
+    };
+    return { met: false, expected, seen: word, where };
+  }
   return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
 }
 

@@ -2,6 +2,7 @@
 import type { Act, FolderLab } from "../engine/index.ts";
 import { isAcked, isTwice } from "./acks.ts";
 import { isElected, isUpset } from "./elections.ts";
+import { mistakes } from "./mistakes.ts";
 import { isFound, isReplayed } from "./runs.ts";
 
 export const simulated: FolderLab = {
@@ -9,6 +10,7 @@ export const simulated: FolderLab = {
   number: 10,
   minutes: 20,
   needs: null,
+  mistakes,
   steps: [
     { id: "candidates", kind: "predict", choices: ["1", "2", "3"] },
     {

@@ -1,6 +1,7 @@
 /** Lab 19: the student writes a sink that counts exactly once, first under simulated crashes, then under real ones. */
 import { partSteps } from "../checker/index.ts";
 import type { Act, Asked, ClusterLab, Evidence } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 import { sinkPart } from "./part.ts";
 
 /** Source: starter/topology.ts. */
@@ -13,6 +14,7 @@ export const ownSink: ClusterLab = {
   minutes: 35,
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
   topologies: [topology],
+  mistakes,
   steps: [
     ...partSteps(sinkPart),
     {

@@ -2,6 +2,7 @@
 import { partSteps } from "../checker/index.ts";
 import type { Act, Check, ClusterLab, Evidence } from "../engine/index.ts";
 import { flowOf, type Reader, total } from "../groupings/flow.ts";
+import { mistakes } from "./mistakes.ts";
 import { groupingPart } from "./part.ts";
 import { overloadMax, textLength } from "./sending.ts";
 
@@ -15,6 +16,7 @@ export const ownGrouping: ClusterLab = {
   minutes: 35,
   needs: { cluster: true, supervisors: 1, freeSlots: 2 },
   topologies: [topology],
+  mistakes,
   steps: [
     { id: "guess-fields", kind: "predict", choices: ["1", "2", "3"] },
     {

@@ -1,6 +1,6 @@
 /** Checks what runs on the three machines, whoever has started it, through the web page's address and the workers' logs. */
 import { UiClient, type UiTopology } from "../../src/client/index.ts";
-import { type Evidence, type FolderAsked, spoutError } from "../engine/index.ts";
+import { describeError, type Evidence, type FolderAsked, spoutError } from "../engine/index.ts";
 import { ask, askAll, home, lastLine, machines, troubleAmong } from "./machines.ts";
 
 type Runtime = FolderAsked["runtime"];
@@ -38,8 +38,7 @@ export async function isUp({ runtime }: FolderAsked): Promise<Evidence> {
       where,
     };
   } catch (error) {
-    const said = error instanceof Error ? error.message : String(error);
-    return { met: false, expected, seen: { en: said, zh: said }, where };
+    return { met: false, expected, seen: describeError(error), where };
   }
 }
 

@@ -12,6 +12,7 @@ import {
   textFile,
 } from "./cluster.ts";
 import { home, machines } from "./machines.ts";
+import { mistakes } from "./mistakes.ts";
 
 const choices = ["1", "2", "3"];
 const submit = ["submit", "driver.ts", "cluster", "--input", textFile];
@@ -37,6 +38,7 @@ export const threeHosts: FolderLab = {
     "word-count/starter/word-count-bolt.ts",
     "word-count/text/sample.txt",
   ],
+  mistakes,
   steps: [
     { id: "need", kind: "read" },
     {

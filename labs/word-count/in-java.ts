@@ -26,6 +26,8 @@ const acked = [
 ];
 
 const noAnchor = javaEdit("SplitBolt", "emit(tuple, new Values", "emit(new Values");
+const byNum = javaEdit("WordCountTopology", 'new Fields("word")', 'new Fields("num")');
+const oneCounter = javaEdit("WordCountTopology", "new WordCountBolt(), 2)", "new WordCountBolt(), 1)");
 
 export const wordCountInJava: JavaParts = {
   files: ["word-count/text/sample.txt"],
@@ -42,6 +44,18 @@ export const wordCountInJava: JavaParts = {
     ["context.thisTaskIndex", "context.getThisTaskIndex()"],
     ['["word"]', 'new org.apache.storm.tuple.Fields("word")'],
   ],
+  mistakes: {
+    missing: [
+      { name: "names a file that exists", acts: [mavenBuild, submit], fails: /without an error$/, undo: [kill] },
+    ],
+    count: [{ name: "misspells the file", acts: [kill, [...program, "sample"]], fails: /^0 different words/ }],
+    log: { none: "the student only reads a log" },
+    once: [{ name: "gives the counter one task", acts: [oneCounter, ...again], fails: /^118 words/ }],
+    together: [
+      { name: "groups by num", acts: [...together, byNum, ...again], fails: /^0 of 47 .* one task counts all/ },
+    ],
+    acked: [{ name: "anchors no word", acts: [...acked, noAnchor, ...again], fails: /^8 of 8 .* not anchored/ }],
+  },
   steps: {
     missing: {
       proof: {
@@ -57,7 +71,6 @@ export const wordCountInJava: JavaParts = {
       proof: {
         fails: /^0 of 8 lines acked/,
         solution: [...acked, ...again],
-        further: [{ name: 'mistake "anchors no word"', acts: [noAnchor, ...again], fails: /^8 of 8 .* not anchored/ }],
       },
     },
   },

@@ -4,6 +4,7 @@ import type { UiTopology } from "../../src/client/index.ts";
 import { isSystemId } from "../../src/client/ui-picture.ts";
 import { type Act, type Asked, type ClusterLab, type Evidence, type LabCluster, spoutError } from "../engine/index.ts";
 import { type BoltAcks, type Counted, countedBy, readBoltAcks } from "./counted.ts";
+import { mistakes } from "./mistakes.ts";
 
 const topology = "wordcount2";
 const text = "sample.txt";
@@ -16,14 +17,6 @@ const look = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
 const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/;
 const nothingRuns = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
 
-const noAnchor = { edit: "split-bolt.ts", from: "emit(tuple, [word, 1])", to: "emit([word, 1])" };
-const noWordAck = { edit: "count-bolt.ts", from: "this.collector.ack(tuple);", to: "" };
-
-/** A half-right answer: the solution with these edits. */
-function mistake(name: string, fails: RegExp, ...edits: readonly Act[]) {
-  return { name: `mistake "${name}"`, acts: [kill, "solution" as const, ...edits, submit], fails };
-}
-
 export const wordCountTraps: ClusterLab = {
   id: "word-count",
   number: 2,
@@ -31,6 +24,7 @@ export const wordCountTraps: ClusterLab = {
   needs: { cluster: true, supervisors: 2, freeSlots: 2 },
   topologies: [topology],
   files: ["word-count/text/sample.txt"],
+  mistakes,
   steps: [
     { id: "guess-file", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -83,11 +77,6 @@ export const wordCountTraps: ClusterLab = {
         starter: again,
         fails: /^0 of 8 lines acked/,
         solution: repaired,
-        further: [
-          mistake("anchors no word", /^8 of 8 .* not anchored/, noAnchor),
-          mistake("acks no word", /^0 of 8 lines acked, .* 8 waiting/, noWordAck),
-          mistake("neither anchors nor acks words", /^8 of 8 .* has acked no tuple/, noAnchor, noWordAck),
-        ],
       },
     },
   ],
@@ -171,14 +160,21 @@ async function readsOnce(asked: Asked): Promise<Evidence> {
   };
   const running = await runningOf(asked);
   if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
-  const total = running.counts.flatMap((task) => Object.values(task)).reduce((sum, count) => sum + count, 0);
+  const total = sumCounts(running.counts);
   const { spouts } = running;
   const read = spouts.reduce((sum, { emitted }) => sum + emitted, 0);
+  const often =
+    total === words && read > lines
+      ? { en: `; but its ${lines} lines were read ${read} times`, zh: `；但 ${lines} 行文本一共读了 ${read} 次` }
+      : { en: "", zh: "" };
   return {
     // A count that will be twice as large passes the right number on its way, and stays near it while one of two workers is still starting.
     met: total === words && read === lines && running.isWhole,
     expected,
-    seen: { en: `${total} words counted, the text has ${words}`, zh: `数出 ${total} 个单词，文本里有 ${words} 个` },
+    seen: {
+      en: `${total} words counted, the text has ${words}${often.en}`,
+      zh: `数出 ${total} 个单词，文本里有 ${words} 个${often.zh}`,
+    },
     where: look,
     ...(total === words * 2 ? { reality: "2" } : {}),
   };
@@ -196,12 +192,22 @@ async function countsTogether(asked: Asked): Promise<Evidence> {
   const torn = [...words].filter((word) => tasks.filter((task) => Object.hasOwn(task, word)).length > 1);
   const grouping = await groupingOfCounter(asked.cluster, running.page.id);
   const example = torn[0] === undefined ? "" : ` ("${torn[0]}")`;
+  // Global grouping, and a field that is the same in all tuples, keep each word in one place, too.
+  const isOneTask = tasks.filter((task) => Object.keys(task).length > 0).length === 1;
+  const advice = isOneTask
+    ? {
+        en: "; but one task counts all words. Keep 2 tasks, and group by the field word",
+        zh: "；但所有单词都由一个 task 计数。请保留 2 个 task，并按字段 word 分组",
+      }
+    : { en: "", zh: "" };
+  // While the text is being read, a word may not have reached its second task yet.
+  const isWhole = sumCounts(tasks) >= (await textOf(asked)).words;
   return {
-    met: torn.length === 0 && words.size > 0 && grouping.startsWith("FIELDS"),
+    met: torn.length === 0 && isWhole && !isOneTask && grouping.startsWith("FIELDS"),
     expected,
     seen: {
-      en: `${torn.length} of ${words.size} words are counted in two places${example}; grouping ${grouping}`,
-      zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}`,
+      en: `${torn.length} of ${words.size} words are counted in two places${example}; grouping ${grouping}${advice.en}`,
+      zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}${advice.zh}`,
     },
     where: look,
     ...(torn.length > 0 ? { reality: "3" } : {}),
@@ -221,7 +227,7 @@ async function isAcked(asked: Asked): Promise<Evidence> {
   const acked = sum((task) => task.acked);
   const failed = sum((task) => task.failed);
   const pending = sum((task) => task.pending);
-  const areLinesAcked = acked === lines && failed === 0 && pending === 0;
+  const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isWhole;
   // Lines are acked also when no word is anchored to them.
   const untracked = areLinesAcked
     ? (await readBoltAcks(asked.cluster, running.page)).find(({ tracked }) => tracked === 0)
@@ -236,6 +242,10 @@ async function isAcked(asked: Asked): Promise<Evidence> {
     },
     where: "storm-lab open   storm-lab logs wordcount2",
   };
+}
+
+function sumCounts(tasks: Counted["counts"]): number {
+  return tasks.flatMap((task) => Object.values(task)).reduce((sum, count) => sum + count, 0);
 }
 
 function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {

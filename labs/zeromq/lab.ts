@@ -1,5 +1,6 @@
 /** Lab 9: ZeroMQ's patterns, with a small program for each, and what Storm has used of them. */
 import type { Act, FolderLab } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 import { answersInStep, keepsWords, losesNews, usesIpc } from "./other-checks.ts";
 import { pushWaits, sharesTasks, standsStill } from "./pipeline-checks.ts";
 
@@ -16,6 +17,7 @@ export const zeromqPatterns: FolderLab = {
     { edit: "places.ts", from: 'tasks = "tcp://127.0.0.1:5557"', to: 'tasks = "ipc://tasks.ipc"' },
     { edit: "worker.ts", from: "= count % workers", to: "= word.length % workers" },
   ],
+  mistakes,
   steps: [
     { id: "guess-alone", kind: "predict", choices: ["1", "2", "3"] },
     {

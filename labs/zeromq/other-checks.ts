@@ -102,7 +102,7 @@ export const keepsWords = looking({
         const [word = "", sender = ""] = message;
         sent.set(sender, [...(sent.get(sender) ?? []), word]);
       }
-      return wordsSeen(new Set([...sent.values()].flat()));
+      return judgeWords([...sent.values()]);
     }),
 });
 
@@ -117,8 +117,19 @@ function tooFew(sent: ReadonlyMap<string, readonly string[]>): Found {
   };
 }
 
-function wordsSeen(words: ReadonlySet<string>): Found {
+/** If the word alone decides, each worker sends the same few words, again and again in the same order. */
+function judgeWords(bySender: readonly (readonly string[])[]): Found {
+  const words = new Set(bySender.flat());
   const met = words.size < wordsInAll;
+  const repeats = (sent: readonly string[]) =>
+    new Set(sent.slice(0, words.size)).size === words.size && sent.every((word, at) => word === sent[at % words.size]);
+  if (met && !bySender.every(repeats)) {
+    const seen = {
+      en: "a word comes to worker 3 only sometimes, or only from one worker. Compute the place from the word alone",
+      zh: "有的单词只是偶尔来到 worker 3，或者只来自一个 worker。请只根据单词来计算 place",
+    };
+    return { met: false, seen };
+  }
   const list = [...words].sort().join(", ");
   return {
     met,

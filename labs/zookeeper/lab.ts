@@ -1,6 +1,8 @@
 /** Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer, and at last a program of one's own. */
-import type { Act, FolderLab } from "../engine/index.ts";
+import type { FolderLab } from "../engine/index.ts";
+import { all, alone, candidate, sample, server } from "./acts.ts";
 import { takesOver } from "./election.ts";
+import { mistakes } from "./mistakes.ts";
 import { holdsNode, isRefused, keepsNode, saysImok, servesAlone } from "./one-server.ts";
 import {
   areWritten,
@@ -10,22 +12,10 @@ import {
   isLost,
   leads,
   nodeOf,
+  readEnsemble,
   waitsAlone,
   writesOn,
 } from "./three-servers.ts";
-
-/** These lines of zoo_sample.cfg matter here. */
-const sample = "dataDir=./zk-data/data\ndataLogDir=./zk-data/log\nclientPort=2181\n";
-const alone: Act = { start: ["zookeeper"], name: "one", ready: /serves clients/ };
-const all = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
-
-function server(id: number): Act {
-  return { start: ["zookeeper", "--config", `800${id}/zoo.cfg`], name: `800${id}`, ready: /looks for its ensemble/ };
-}
-
-function candidate(name: string, ready: RegExp): Act {
-  return { start: ["run", "leader.ts", name], name, ready };
-}
 
 const choices = ["1", "2", "3"];
 
@@ -51,6 +41,7 @@ export const zooKeeperByHand: FolderLab = {
   client.getChildren("/election", look, (`,
     },
   ],
+  mistakes,
   steps: [
     { id: "guess-refused", kind: "predict", choices },
     {
@@ -132,7 +123,7 @@ export const zooKeeperByHand: FolderLab = {
     {
       id: "lose-one",
       kind: "break",
-      baseline: nodeOf,
+      baseline: readEnsemble,
       check: writesOn,
       proof: {
         fails: /^server 1 follows, 2 leads, 3 follows/,

@@ -6,7 +6,9 @@ import { askWord, type Mode, modeOf, readNode } from "./servers.ts";
 const node = "/lab";
 
 /** Returns the port for clients from zoo.cfg, or from the sample before there is one. */
-async function portOf(asked: FolderAsked): Promise<{ readonly port: number; readonly mistake: string | null }> {
+async function portOf(
+  asked: FolderAsked,
+): Promise<{ readonly port: number; readonly mistake: Evidence["seen"] | null }> {
   const seat = await readSeat(asked, "zoo.cfg");
   if ("id" in seat) return { port: seat.clientPort, mistake: null };
   const sample = await readSeat(asked, "zoo_sample.cfg");
@@ -35,7 +37,7 @@ export async function servesAlone(asked: FolderAsked): Promise<Evidence> {
   return {
     met: mode === "standalone" && mistake === null,
     expected: { en: "a ZooKeeper server that serves clients", zh: "一个为客户端服务的 ZooKeeper 服务器" },
-    seen: mistake === null ? { en, zh } : { en: `${mistake}; ${en}`, zh: `${mistake}；${zh}` },
+    seen: mistake === null ? { en, zh } : { en: `${mistake.en}; ${en}`, zh: `${mistake.zh}；${zh}` },
     where: four("srvr", port),
     ...(before?.refused === true && before.noFile ? { reality: "2" } : {}),
   };
@@ -64,7 +66,13 @@ export async function saysImok(asked: FolderAsked): Promise<Evidence> {
   const answer = (await askWord(asked.runtime, port, "ruok"))?.trim() ?? null;
   const text = answer === "imok" ? await nodeIfServed(asked, port) : null;
   const kept = asked.baselines.get("ruok") ?? null;
-  const rest = { en: `; ${node} holds "${text}"`, zh: `；${node} 的内容是 "${text}"` };
+  const rest =
+    text === null
+      ? {
+          en: `; but ${node} is gone. Is dataDir the same as before?`,
+          zh: `；但 ${node} 不见了。dataDir 和原来一样吗？`,
+        }
+      : { en: `; ${node} holds "${text}"`, zh: `；${node} 的内容是 "${text}"` };
   const silent = { en: `nothing answers on port ${port}`, zh: `端口 ${port} 没有应答` };
   return {
     met: answer === "imok" && text !== null && (kept === null || text === kept),
@@ -72,7 +80,7 @@ export async function saysImok(asked: FolderAsked): Promise<Evidence> {
     seen:
       answer === null
         ? silent
-        : { en: answer + (text === null ? "" : rest.en), zh: answer + (text === null ? "" : rest.zh) },
+        : { en: answer + (answer === "imok" ? rest.en : ""), zh: answer + (answer === "imok" ? rest.zh : "") },
     where: four("ruok", port),
   };
 }

@@ -1,6 +1,6 @@
 /** Reads the student's files like a ZooKeeper server, and returns the servers that they describe. */
 import { loadZooKeeperServer } from "../../src/zookeeper/index.ts";
-import type { FolderAsked } from "../engine/index.ts";
+import { describeError, type Evidence, type FolderAsked } from "../engine/index.ts";
 
 type Config = Awaited<ReturnType<Awaited<ReturnType<typeof loadZooKeeperServer>>["readZooConfig"]>>;
 
@@ -17,7 +17,7 @@ export interface Seat {
 /** A mistake, in the words with which the server itself refuses it. */
 export interface Mistake {
   readonly file: string;
-  readonly mistake: string;
+  readonly mistake: Evidence["seen"];
 }
 
 export const seatsWanted = 3;
@@ -33,8 +33,8 @@ export async function readSeat({ runtime, folder }: FolderAsked, file: string): 
     const id = servers.size > 1 ? await readMyId(runtime, placed) : 0;
     return { file, clientPort: clientPort ?? 0, id, config: placed };
   } catch (error) {
-    const said = error instanceof Error ? error.message : String(error);
-    return { file, mistake: said.replaceAll(`${folder}/`, "") };
+    const { en, zh } = describeError(error);
+    return { file, mistake: { en: en.replaceAll(`${folder}/`, ""), zh: zh.replaceAll(`${folder}/`, "") } };
   }
 }
 
@@ -57,14 +57,21 @@ export function mistakeAmong(found: readonly (Seat | Mistake)[]): Mistake | null
   for (const seat of found) {
     if ("mistake" in seat) return seat;
     const { file, config, clientPort, id } = seat;
-    const wrong = (mistake: string) => ({ file, mistake });
-    if (config.servers.size < seatsWanted)
-      return wrong(`${file} has ${config.servers.size} of ${seatsWanted} lines server.N=…`);
+    const wrong = (en: string, zh: string) => ({ file, mistake: { en, zh } });
+    const { size } = config.servers;
+    if (size < seatsWanted)
+      return wrong(
+        `${file} has ${size} of ${seatsWanted} lines server.N=…`,
+        `${file} 里只有 ${size} 行 server.N=…，需要 ${seatsWanted} 行`,
+      );
     for (const other of seats) {
-      if (lines(other) !== lines(seat)) return wrong(`${file} and ${other.file} have other server.N lines`);
-      if (other.clientPort === clientPort) return wrong(`${file} and ${other.file} both have clientPort=${clientPort}`);
-      if (other.config.dataDir === config.dataDir) return wrong(`${file} and ${other.file} have the same dataDir`);
-      if (other.id === id) return wrong(`${file} and ${other.file}: both have ${id} in their myid`);
+      const [en, zh] = [`${file} and ${other.file}`, `${file} 和 ${other.file}`];
+      if (lines(other) !== lines(seat)) return wrong(`${en} have other server.N lines`, `${zh} 的 server.N 行不一样`);
+      if (other.clientPort === clientPort)
+        return wrong(`${en} both have clientPort=${clientPort}`, `${zh} 都写着 clientPort=${clientPort}`);
+      const shared = (["dataDir", "dataLogDir"] as const).find((key) => other.config[key] === config[key]);
+      if (shared !== undefined) return wrong(`${en} have the same ${shared}`, `${zh} 的 ${shared} 相同`);
+      if (other.id === id) return wrong(`${en}: both have ${id} in their myid`, `${zh} 的 myid 都是 ${id}`);
     }
     seats.push(seat);
   }

@@ -14,7 +14,7 @@ export async function areWritten(asked: FolderAsked): Promise<Evidence> {
   const count = `${found.length} of ${seatsWanted}`;
   const seen =
     wrong !== null
-      ? { en: wrong.mistake, zh: wrong.mistake }
+      ? wrong.mistake
       : old !== undefined
         ? { en: `the first server still runs on port ${old}: Ctrl-C`, zh: `第一个服务器还占着端口 ${old}：请按 Ctrl-C` }
         : {
@@ -96,16 +96,35 @@ export async function nodeOf(asked: FolderAsked): Promise<string | null> {
   return serving === undefined ? null : readNode(asked.runtime, serving.port, node);
 }
 
+/** Returns the ensemble's present value, and the number of its leader. */
+export async function readEnsemble(
+  asked: FolderAsked,
+): Promise<{ readonly text: string | null; readonly leader?: number | undefined }> {
+  const { answers } = await seen(asked);
+  return { text: await nodeOf(asked), leader: answers.find(({ mode }) => mode === "leader")?.id };
+}
+
 export async function writesOn(asked: FolderAsked): Promise<Evidence> {
   const { answers, ...told } = await seen(asked);
   const text = await nodeOf(asked);
-  const before = asked.baselines.get("lose-one") ?? null;
+  const before = asked.baselines.get("lose-one") as Awaited<ReturnType<typeof readEnsemble>> | null | undefined;
   const isLess = answers.filter(isServing).length === seatsWanted - 1;
+  const kept = answers.find(({ id, mode }) => id === before?.leader && mode === "leader");
+  const advice =
+    isLess && kept !== undefined
+      ? {
+          en: `. You have stopped a follower. Start it again, and stop server ${kept.id}`,
+          zh: `。你停掉的是 follower。请重新启动它，再停掉服务器 ${kept.id}`,
+        }
+      : { en: "", zh: "" };
   return {
     ...told,
-    met: isLess && text !== null && text !== before,
+    met: isLess && kept === undefined && text !== null && text !== before?.text,
     expected: { en: `two servers, and another text in ${node}`, zh: `剩下两个服务器，并且 ${node} 有了新内容` },
-    seen: { en: `${told.seen.en}; ${node} holds "${text}"`, zh: `${told.seen.zh}；${node} 的内容是 "${text}"` },
+    seen: {
+      en: `${told.seen.en}; ${node} holds "${text}"${advice.en}`,
+      zh: `${told.seen.zh}；${node} 的内容是 "${text}"${advice.zh}`,
+    },
   };
 }
 

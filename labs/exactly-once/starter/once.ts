@@ -83,6 +83,7 @@ class Tell implements TridentFunction {
 
   prepare(_conf: Conf, context: TopologyContext): void {
     this.badLuck = new BadLuck(new Notebook(this.file), this.run);
+    context.publish("run", () => this.run);
     context.publish("counted", () => this.counted);
   }
 

@@ -23,7 +23,7 @@ async function answers(runtime: Runtime, promises: object, saves: readonly strin
   const { fs, timers } = runtime;
   const check = async () => verdicts[(await textOf(fs, "/lab/code.ts")) ?? "wrong"] as Evidence;
   const steps = [{ id: "code", kind: "do", check, ...promises } as const];
-  const lab: FolderLab = { id: "part", number: 1, minutes: 1, needs: null, steps };
+  const lab: FolderLab = { id: "part", number: 1, minutes: 1, needs: null, steps, mistakes: {} };
   const file = await ProgressFile.open(runtime, "/progress");
   const session = new LabSession(runtime, lab, file, () => assert.fail("no cluster"));
   await fs.makeDirectory("/lab");

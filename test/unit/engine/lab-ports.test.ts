@@ -8,6 +8,7 @@ const lab: FolderLab = {
   number: 1,
   minutes: 1,
   needs: null,
+  mistakes: {},
   starter: "doors/starter",
   solution: "doors/solution",
   ports: [2181, 8001],

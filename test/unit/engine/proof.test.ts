@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { FolderAsked, FolderLab } from "../../../labs/engine/index.ts";
 import { proveLab, type StageReport } from "../../../labs/engine/index.ts";
-import type { Proof } from "../../../labs/engine/lab.ts";
-import { interruption, type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
+import type { Mistake, Proof } from "../../../labs/engine/lab.ts";
+import { interruption, pause, type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
 
 const folder = "/student";
 const root = "/labs";
@@ -15,9 +15,10 @@ async function isLit({ runtime, folder: where, baselines }: FolderAsked) {
   return { met: lit, expected: { en: "lit", zh: "" }, seen: { en: text, zh: "" }, where: "" };
 }
 
-/** `lamp` lights the lamp until Ctrl-C, and `fail` fails. */
+/** `lamp` lights the lamp until Ctrl-C, `late-lamp` does so after a moment, and `fail` fails. */
 async function stormLab(runtime: Runtime, [word]: readonly string[]): Promise<number> {
-  if (word !== "lamp") return 1;
+  if (word === "late-lamp") await pause(runtime.timers, 700);
+  else if (word !== "lamp") return 1;
   const end = new AbortController();
   runtime.processes.onSignal("SIGINT", () => end.abort());
   await runtime.fs.writeFile(`${folder}/lamp`, new Uint8Array());
@@ -27,7 +28,7 @@ async function stormLab(runtime: Runtime, [word]: readonly string[]): Promise<nu
   return 0;
 }
 
-async function prove(proof: Proof) {
+async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
   const world = new SimulatedWorld({ seed: 1 });
   world.registerProgram("storm-lab", stormLab);
   const { runtime } = world.start({ host: "desk" });
@@ -38,6 +39,7 @@ async function prove(proof: Proof) {
     needs: null,
     starter: "lamp/starter",
     solution: "lamp/solution",
+    mistakes: { light: mistakes },
     steps: [{ id: "light", kind: "do", baseline: async () => "night", check: isLit, proof }],
   };
   const stages: StageReport[] = [];
@@ -55,7 +57,14 @@ async function prove(proof: Proof) {
   };
   const proven = runtime.fs.makeDirectory(`${root}/lamp/starter`).then(() => proveLab(proving));
   const isProven = await world.finish(proven, { what: "the proof", deadlineMs: 300_000 });
-  return { isProven, stages: stages.map(({ stage, ok, seen }) => `${stage} ${ok} ${seen}`), left: world.processes };
+  const hasBulb =
+    (await world.finish(runtime.fs.stat(`${folder}/bulb`), { what: "the file", deadlineMs: 1000 })) !== null;
+  return {
+    isProven,
+    hasBulb,
+    stages: stages.map(({ stage, ok, seen }) => `${stage} ${ok} ${seen}`),
+    left: world.processes,
+  };
 }
 
 const lamp = { start: ["lamp"], name: "lamp", ready: /burns/ };
@@ -80,6 +89,32 @@ describe("the proof of a lab without a cluster", () => {
     assert.equal(early.left.length, 1);
     const never = await prove({ starter: [], fails: /^dark/, solution: [] });
     assert.deepEqual(never.stages.at(-1), "solution false dark, before: night");
+  });
+
+  it("tries a half-right answer before the solution, and then restores its files", async () => {
+    const mistake = { name: "buys a bulb", acts: [{ write: "bulb", text: "" }], fails: /^dark/ };
+    const { isProven, stages, hasBulb } = await prove({ fails: /^dark/, solution: [lamp] }, [mistake]);
+    assert.deepEqual(stages.slice(1), [
+      'mistake "buys a bulb" true dark, before: night',
+      "solution true lit, before: night",
+    ]);
+    assert.deepEqual([isProven, hasBulb], [true, false]);
+  });
+
+  it("fails when a half-right answer passes, or gets other words", async () => {
+    const proof = { fails: /^dark/, solution: [lamp] };
+    const passes = await prove(proof, [{ name: "it", acts: [lamp], fails: /./ }]);
+    assert.deepEqual([passes.isProven, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
+    const other = await prove(proof, [{ name: "it", acts: [], fails: /^dim/ }]);
+    assert.deepEqual([other.isProven, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
+  });
+
+  it("fails when a half-right answer passes a moment after it got the intended words", async () => {
+    const late = { name: "it", acts: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
+    assert.equal(
+      (await prove({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),
+      'mistake "it" false lit, before: night',
+    );
   });
 
   it("tells of a command that fails, or ends before it is ready", async () => {

@@ -1,0 +1,32 @@
+/** The half-right answers that students give in lab 14. `lab verify` proves that each one fails. */
+import type { Act, Mistakes } from "../engine/index.ts";
+
+const kill = (name: string): Act => ["kill", name, "-w", "0"];
+
+export const mistakes: Mistakes = {
+  most: [
+    {
+      name: "submits the other file",
+      acts: [["submit", "least.ts", "9"]],
+      fails: /^no topology most/,
+      undo: [kill("least")],
+    },
+  ],
+  least: [
+    {
+      name: "submits the other file",
+      acts: [["submit", "once.ts", "9"]],
+      fails: /^no topology least/,
+      undo: [kill("once")],
+    },
+  ],
+  once: [{ name: "does not submit again", acts: ["solution"], fails: /8800 words counted/ }],
+  together: [
+    {
+      name: "compares different runs",
+      acts: [["submit", "most.ts", "1"]],
+      fails: /^these are different runs: most 1, least 1, once 2/,
+      undo: [kill("most")],
+    },
+  ],
+};
