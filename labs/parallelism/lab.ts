@@ -74,7 +74,9 @@ export const workersExecutorsTasks: Lab = {
       id: "tasks",
       kind: "do",
       check: ofTopology({ en: "work runs in 8 executors", zh: "work 在 8 个 executor 里运行" }, (running) => {
-        return { met: workOf(running).executors === tasksWanted, seen: tasksIn(running) };
+        // Just after a submit, nimbus names the executors that were asked for, even if there are fewer tasks.
+        const { executors, tasks } = workOf(running);
+        return { met: executors === tasksWanted && tasks >= tasksWanted, seen: tasksIn(running) };
       }),
       proof: {
         fails: /^work: 4 tasks in 4 executors/,

@@ -130,9 +130,12 @@ async function countsWords({ cluster }: Asked): Promise<Evidence> {
 async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
   const expected = { en: "another process splits, and words are counted", zh: "换了一个进程在拆分，单词继续计数" };
   const before = baselines.get("death") as Splitter | null | undefined;
-  const resubmit = describeResubmit(topology, before?.topologyId, (await cluster.topology(topology))?.id);
-  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };
+  const running = await cluster.topology(topology);
   const now = await splitterOf(cluster);
+  // The step can begin again only when the new splitter has started.
+  const resubmit =
+    running !== null && now === null ? null : describeResubmit(topology, before?.topologyId, running?.id);
+  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };
   if (now === null) return { met: false, expected, seen: { en: "nobody splits", zh: "没有进程在拆分" }, where: log };
   if (before === null || before === undefined || now.pid === before.pid) {
     const seen = { en: `process ${now.pid} still splits`, zh: `还是进程 ${now.pid} 在拆分` };
