@@ -34,16 +34,18 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
     await proof.line(/^→ write node1, node2 and node3 /, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(join(lab.localHome, "hosts"), names);
+    await proof.line(/^✓ three-hosts files solution: /, timeouts.cluster);
     await proof.line(/^✓ three-hosts found solution: /, timeouts.cluster);
   });
 
   it("does the same by one command, and loses a machine and has it again", async () => {
     const node3 = must(lab.hosts[2], "node3");
+    await proof.line(/^✓ three-hosts up solution: /, timeouts.cluster);
     await proof.line(/^→ switch node3 off/, timeouts.cluster);
     await node3.powerOff();
     await proof.line(/^→ switch node3 on/, timeouts.cluster);
     await node3.powerOn();
     await proof.assertExit(0, timeouts.cluster);
-    assert.match(proof.stdout, /^26 stages came out as intended$/m);
+    assert.match(proof.stdout, /^39 stages came out as intended$/m);
   });
 });

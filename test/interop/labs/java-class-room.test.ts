@@ -51,6 +51,9 @@ describe("a class room that writes Java", { skip: interopSkipped }, () => {
     await typed("lab reset");
     assert.doesNotMatch(await readFile(`${folders[1]}/src/main/java/org/example/ExclaimBolt.java`, "utf8"), /"!"/);
 
-    if (provesEveryStep) assert.match(await typed("lab verify --in java"), /25 stages came out as intended/);
+    if (provesEveryStep) {
+      assert.match(await typed("lab verify 2 --in java"), /^17 stages came out as intended/m);
+      assert.match(await typed("lab verify 6 --in java"), /^18 stages came out as intended/m);
+    }
   });
 });
