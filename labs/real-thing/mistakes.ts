@@ -16,9 +16,9 @@ export const mistakes: Mistakes = {
   over: [
     { name: "only looks at the plan", acts: [["migrate", "apache-storm", "--dry-run"]], fails: /^engine storm-lab;/ },
   ],
-  death: [
-    { name: "kills the topology", acts: [kill, submit], fails: /^five-minutes was submitted again/, resetsStep: true },
-  ],
+  death: {
+    none: "labs 1 and 12 prove the killed topology with the same code; here it would restart Java workers twice",
+  },
   calls: [{ name: "calls once", acts: [["drpc", "call", "exclamation", "hello"]], fails: /^1 calls answered/ }],
   back: [
     { name: "only looks at the plan", acts: [["migrate", "storm-lab", "--dry-run"]], fails: /^engine apache-storm;/ },

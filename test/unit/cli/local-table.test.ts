@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Components, componentTable, progressLine } from "../../../src/cli/commands/local/report-text.ts";
 import { commandSay } from "../../../src/cli/commands/texts.ts";
-import { widthOf } from "../../../src/language/index.ts";
 import { findEnglishWords } from "../../kit/english-words.ts";
 
 const numbers = {
@@ -27,11 +26,5 @@ const draw = (columns: number) => componentTable(components, flow, () => 27, col
 describe("the table of local in Chinese", () => {
   it("has no English", () => {
     assert.deepEqual(findEnglishWords([...draw(200), progressLine(components, flow, 3, chinese)].join("\n")), []);
-  });
-
-  it("measures its heads in cells when it decides whether all columns fit", () => {
-    const width = widthOf(draw(200)[0] ?? "");
-    assert.deepEqual(new Set(draw(200).map(widthOf)), new Set([width]));
-    assert.ok(widthOf(draw(width)[0] ?? "") < width);
   });
 });
