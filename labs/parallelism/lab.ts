@@ -1,5 +1,8 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
+
 import type { Act, Asked, Check, Evidence, Lab, LabCluster } from "../engine/index.ts";
+import { translateScheduling } from "../engine/index.ts";
+import { mistakes } from "./mistakes.ts";
 
 type Found = Omit<Evidence, "expected" | "where">;
 type Running = NonNullable<Awaited<ReturnType<LabCluster["topology"]>>>;
@@ -24,6 +27,7 @@ export const workersExecutorsTasks: Lab = {
     { edit: "topology.ts", from: "4 tasks. 2", to: "8 tasks. 2" },
     { edit: "topology.ts", from: "4 个 task", to: "8 个 task" },
   ],
+  mistakes,
   steps: [
     { id: "guess-tasks", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -70,7 +74,9 @@ export const workersExecutorsTasks: Lab = {
       id: "tasks",
       kind: "do",
       check: ofTopology({ en: "work runs in 8 executors", zh: "work 在 8 个 executor 里运行" }, (running) => {
-        return { met: workOf(running).executors === tasksWanted, seen: tasksIn(running) };
+        // Just after a submit, nimbus names the executors that were asked for, even if there are fewer tasks.
+        const { executors, tasks } = workOf(running);
+        return { met: executors === tasksWanted && tasks >= tasksWanted, seen: tasksIn(running) };
       }),
       proof: {
         fails: /^work: 4 tasks in 4 executors/,
@@ -181,13 +187,16 @@ async function findsNoSlot({ cluster }: Asked): Promise<Evidence> {
   const { status, workersTotal, schedulerInfo } = running;
   const met = workersTotal === 0 && slotsFree === 0;
   // Apache Storm's scheduler gives no reason.
-  const why = schedulerInfo ?? "no slot is free";
+  const why =
+    schedulerInfo === null
+      ? { en: `${slotsFree} slots are free`, zh: `空闲 slot 有 ${slotsFree} 个` }
+      : { en: schedulerInfo, zh: translateScheduling(schedulerInfo, "zh") };
   return {
     met,
     expected,
     seen: {
-      en: `second is ${status} on ${workersTotal} workers: ${why}`,
-      zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why}`,
+      en: `second is ${status} on ${workersTotal} workers: ${why.en}`,
+      zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why.zh}`,
     },
     where,
     ...(met ? { reality: "3" } : {}),
