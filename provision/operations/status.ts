@@ -1,7 +1,7 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
 import { errorHeadline, visibleText } from "../../src/base/index.ts";
 import { schedulerFailed, schedulerFaultIn } from "../../src/conf/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { type Language, type Text, translateScheduling } from "../../src/language/index.ts";
 import {
   type ClusterSummary,
   findFailingSpouts,
@@ -163,7 +163,8 @@ function schedulerTrouble(topologies: readonly TopologyStatus[]): StatusPart[] {
 
 function topologyTroubles(topology: TopologyStatus): StatusPart[] {
   const { name, status, workers, silent, errors, uptimeSecs, scheduling, failingSpouts } = topology;
-  const why = scheduling === "" ? "" : ` (${visibleText(scheduling)})`;
+  const why = (language: Language) =>
+    scheduling === "" ? "" : ` (${visibleText(translateScheduling(scheduling, language))})`;
   const isSilent = status === "ACTIVE" && (workers === 0 || silent.length > 0);
   if (isSilent && errors.length === 0 && uptimeSecs < startingSecs)
     return [{ well: true, text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` } }];
@@ -183,7 +184,7 @@ function topologyTroubles(topology: TopologyStatus): StatusPart[] {
   if (isSilent)
     troubles.unshift(
       workers === 0
-        ? { en: `${name}: it has no worker${why}`, zh: `${name}：没有 worker${why}` }
+        ? { en: `${name}: it has no worker${why("en")}`, zh: `${name}：没有 worker${why("zh")}` }
         : {
             en: `${name}: no worker lives on ${silent.join(", ")}`,
             zh: `${name}：${silent.join("、")} 上没有存活的 worker`,

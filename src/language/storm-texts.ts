@@ -8,6 +8,7 @@ import type { Language } from "./language.ts";
 const schedulingParts: readonly (readonly [english: RegExp, chinese: string])[] = [
   [/^Running - /, ""],
   [/Fully Scheduled by (\w+)/, "已由 $1 全部调度"],
+  [/Fully Scheduled on (\S+) \(([\w.-]+)\)/, "已全部调度到 $1（$2）"],
   [/Fully Scheduled/, "已全部调度"],
   [/Cannot schedule by (\w+)/, "$1 无法调度"],
   [/, (\d+) of (\d+) executors scheduled\)/, "，已调度 $1/$2 个 executor)"],
@@ -17,6 +18,8 @@ const schedulingParts: readonly (readonly [english: RegExp, chinese: string])[] 
     /^Not enough slots for (\d+) workers, so all executors run in (\d+): /,
     "slot 不够运行 $1 个 worker，所有 executor 都在 $2 个 worker 里：",
   ],
+  [/([\w.-]+\.host) is (\S+), and it has no free slot/, "$1 是 $2，而它没有空闲的 slot"],
+  [/([\w.-]+\.host) is (\S+), and no supervisor runs there/, "$1 是 $2，而那里没有 supervisor 在运行"],
   [/no supervisor offers a slot/, "没有 supervisor 提供 slot"],
   [/(\d+) in all, (\d+) free/, "共 $1 个 slot，空闲 $2 个"],
   [/, (\d+) of dead workers, free in the next round/, "，$1 个属于已退出的 worker，下一轮释放"],

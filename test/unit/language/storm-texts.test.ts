@@ -8,6 +8,8 @@ import { findEnglishWords } from "../../kit/english-words.ts";
 const strategy = "DefaultResourceAwareStrategy";
 const statuses = [
   "Fully Scheduled",
+  "Fully Scheduled on node2 (storm-lab.topology.host)",
+  "Not enough slots for 4 of 4 executors: storm-lab.topology.host is node2, and no supervisor runs there",
   `Running - Fully Scheduled by ${strategy} (7 states traversed, backtracked 0 times)`,
   "Not enough slots for 5 of 5 executors: no supervisor offers a slot",
   "Not enough slots for 11 workers, so all executors run in 8: 8 in all, 0 free," +
@@ -29,7 +31,11 @@ describe("Storm's texts in Chinese", () => {
     const listNumbers = (text: string) => (text.match(/\d+/g) ?? []).sort();
     for (const status of statuses) {
       const chinese = translateScheduling(status, "zh");
-      assert.deepEqual(findEnglishWords(chinese, [strategy, "wc", "gpu"]), [], chinese);
+      assert.deepEqual(
+        findEnglishWords(chinese, [strategy, "wc", "gpu", "node2", "storm-lab.topology.host"]),
+        [],
+        chinese,
+      );
       assert.deepEqual(listNumbers(chinese), listNumbers(status));
       assert.equal(translateScheduling(status, "en"), status);
     }
