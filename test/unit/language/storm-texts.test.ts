@@ -31,11 +31,7 @@ describe("Storm's texts in Chinese", () => {
     const listNumbers = (text: string) => (text.match(/\d+/g) ?? []).sort();
     for (const status of statuses) {
       const chinese = translateScheduling(status, "zh");
-      assert.deepEqual(
-        findEnglishWords(chinese, [strategy, "wc", "gpu", "node2", "storm-lab.topology.host"]),
-        [],
-        chinese,
-      );
+      assert.deepEqual(findEnglishWords(chinese, [strategy, "wc", "gpu", "node", "host"]), [], chinese);
       assert.deepEqual(listNumbers(chinese), listNumbers(status));
       assert.equal(translateScheduling(status, "en"), status);
     }
