@@ -1,0 +1,64 @@
+/**
+ * `npm run bench -- zookeeper-snapshot [--nodes N]` measures how long a leader lets a client wait while it sends its whole tree to a
+ * follower. Each round kills the follower, changes every znode, and starts the follower again. Apache ZooKeeper runs for comparison.
+ */
+import { parseArgs } from "node:util";
+import { must, realRuntime } from "../../src/base/index.ts";
+import { openZooKeeper, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
+import { machine, say } from "../kit.ts";
+import { type Engine, modes, prepareEnsemble, whole } from "../zookeeper/ensembles.ts";
+
+const { values } = parseArgs({ allowPositionals: true, options: { nodes: { type: "string", default: "500000" } } });
+const nodesInMulti = 500;
+const batches = Math.ceil(Number(values.nodes) / nodesInMulti);
+const rounds = 3;
+const data = Buffer.alloc(100, "x");
+const runtime = realRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
+
+say(machine());
+say(`\nthe longest read at the leader, in ms, while a follower gets ${batches * nodesInMulti} znodes`);
+for (const engine of ["storm-lab", "apache"] as const) say(`${engine.padEnd(12)}${(await measure(engine)).join("  ")}`);
+
+async function measure(engine: Engine): Promise<number[]> {
+  const ensemble = await prepareEnsemble(engine);
+  try {
+    for (const server of ensemble.servers) server.start();
+    await whole(ensemble);
+    const found = await modes(ensemble);
+    const leader = must(ensemble.servers[found.indexOf("leader")], "a leader");
+    const follower = must(ensemble.servers[found.indexOf("follower")], "a follower");
+    const client = openZooKeeper(runtime, { servers: `127.0.0.1:${leader.clientPort}`, sessionTimeoutMs: 40_000 });
+    const waitsMs: number[] = [];
+    for (let round = 0; round < rounds; round++) {
+      await follower.kill();
+      await writeAll(client, round === 0 ? "create" : "setData");
+      follower.start();
+      waitsMs.push(await readUntil(client, whole(ensemble)));
+    }
+    await client.close();
+    return waitsMs;
+  } finally {
+    await ensemble.stop();
+  }
+}
+
+/** There are more batches than a leader keeps in memory, so it cannot send a DIFF from there. */
+async function writeAll(client: ZooKeeperClient, op: "create" | "setData"): Promise<void> {
+  for (let batch = 0; batch < batches; batch++)
+    await client.multi(Array.from({ length: nodesInMulti }, (_, index) => ({ op, path: `/${batch}-${index}`, data })));
+}
+
+/** Returns the longest read in ms. */
+async function readUntil(client: ZooKeeperClient, end: Promise<void>): Promise<number> {
+  let [isOver, longestMs] = [false, 0];
+  const ended = end.finally(() => {
+    isOver = true;
+  });
+  while (!isOver) {
+    const startMs = performance.now();
+    await client.getData("/0-0");
+    longestMs = Math.max(longestMs, performance.now() - startMs);
+  }
+  await ended;
+  return Math.round(longestMs);
+}
