@@ -48,6 +48,15 @@ export const tridentErrorCodes: ErrorCodes = {
       hint: "使用 opaque state，或改正 spout 的 emitBatch。",
     },
   },
+  "SL-TRIDENT-GAP": {
+    meaning:
+      "A state in a database lacks earlier batches of its stream. The topology goes on, and its results lack these tuples.",
+    hint: "Use the database that has counted them. To count from the beginning, give the stream and the state new names.",
+    zh: {
+      meaning: "数据库里的状态缺少它的 stream 之前的 batch。topology 会继续运行，但结果里没有这些 tuple。",
+      hint: "请使用统计过它们的数据库。要从头统计，请给 stream 和状态都换个名字。",
+    },
+  },
   "SL-TRIDENT-PARTITIONS": {
     meaning: "A transactional state was left in the middle of a commit, and now has another number of partitions.",
     hint: "Start the topology once with as many tasks as before, or use an opaque state.",

@@ -37,7 +37,14 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
     const { name, guarantee } = this;
     const backing = new DatabaseBacking<T>(await openStateDatabase(systemContext(context), this.database), name);
     const partitions = context.getComponentTasks(context.thisComponentId).length;
-    return KeyedMapState.open({ name, guarantee, backing, partition: context.thisTaskIndex, partitions });
+    return KeyedMapState.open({
+      name,
+      guarantee,
+      backing,
+      partition: context.thisTaskIndex,
+      partitions,
+      onGap: systemContext(context).reportError,
+    });
   }
 }
 

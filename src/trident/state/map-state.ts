@@ -35,6 +35,8 @@ export interface MapStateOptions<T> {
   readonly backing: Backing<T>;
   readonly partition: number;
   readonly partitions: number;
+  /** Gets SL-TRIDENT-GAP when the state lacks earlier batches of its stream. Default: nobody. */
+  readonly onGap?: (error: StormLabError) => void;
 }
 
 export class KeyedMapState<T> implements MapState<T> {
@@ -69,6 +71,8 @@ export class KeyedMapState<T> implements MapState<T> {
     this.before = new Map();
     this.checksum = 0;
     if (this.last !== null && txid < this.last.txid) throw writtenLater(name, this.last.txid, txid);
+    const nextTxid = (this.last?.txid ?? 0) + 1;
+    if (txid > nextTxid && guarantee !== "none") this.options.onGap?.(lacksBatches(name, nextTxid, txid - 1));
     const isAgain = txid === this.last?.txid;
     this.isDone = isAgain && guarantee === "transactional";
     if (!isAgain || guarantee !== "opaque") return;
@@ -161,6 +165,24 @@ function writtenLater(name: string, newest: number, txid: number): ReportedFaile
     `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +
       "use a new state with another name",
   );
+}
+
+function lacksBatches(name: string, first: number, last: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-GAP",
+    what: {
+      en: `the state "${name}" lacks the transactions ${first} to ${last} of its stream`,
+      zh: `状态 "${name}" 缺少它的 stream 的第 ${first} 到 ${last} 个事务`,
+    },
+    why: {
+      en: "the stream goes on where it was, but this database is new or an older one",
+      zh: "stream 从上次的位置继续，但这个数据库是新的，或是较早的版本",
+    },
+    hint: {
+      en: "use the database that has counted them; to count from the beginning, give the stream and the state new names",
+      zh: "请使用统计过这些事务的数据库；要从头统计，请给 stream 和状态都换个名字",
+    },
+  });
 }
 
 function notReplayed(name: string, txid: number): StormLabError {
