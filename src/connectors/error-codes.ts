@@ -3,10 +3,10 @@ import type { ErrorCodes } from "../base/index.ts";
 
 export const connectorsErrorCodes: ErrorCodes = {
   "SL-FILES-NONE": {
-    meaning: "A FileSpout finds no file. It keeps looking, and reads a file that appears later.",
+    meaning: "A FileSpout or FileBatchSpout finds no file. It keeps looking, and reads a file that appears later.",
     hint: "If the file exists, check the path: a relative path begins in the folder where you submitted the topology.",
     zh: {
-      meaning: "FileSpout 没有找到文件。它会继续查找：以后出现的文件也会读取。",
+      meaning: "FileSpout 或 FileBatchSpout 没有找到文件。它会继续查找：以后出现的文件也会读取。",
       hint: "如果一直没有，请检查路径：相对路径从提交 topology 的文件夹算起。",
     },
   },

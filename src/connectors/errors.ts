@@ -22,8 +22,8 @@ export function noFiles(pattern: string): StormLabError {
     code: "SL-FILES-NONE",
     what: { en: `No file matches ${pattern}.`, zh: `没有与 ${pattern} 匹配的文件。` },
     why: {
-      en: "The file does not exist yet, or only on another machine. The FileSpout keeps looking for it.",
-      zh: "文件还不存在，或只在另一台机器上；FileSpout 会继续查找。",
+      en: "The file does not exist yet, or only on another machine. The spout keeps looking for it.",
+      zh: "文件还不存在，或只在另一台机器上；spout 会继续查找。",
     },
     hint: {
       en:

@@ -11,12 +11,12 @@ import {
   type TopologyContext,
   type TransactionalState,
 } from "../topology/index.ts";
-import { noFiles } from "./errors.ts";
 import { FileOffsets } from "./files/file-offsets.ts";
 import { requireFilesHost } from "./files/files-host.ts";
 import type { FollowedFile } from "./files/followed-file.ts";
 import { FollowedFiles, type ReadLines } from "./files/followed-files.ts";
 import type { Line } from "./files/lines.ts";
+import { MissingFiles } from "./files/missing-files.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
@@ -83,15 +83,16 @@ export class FileSpout extends BaseRichSpout {
     const offsets = new FileOffsets(this.state, `files/${context.topologyName}/${thisComponentId}`, this.context.host);
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
+    const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
     this.files = new FollowedFiles({
       runtime,
       pattern: this.pattern,
       offsets,
       isMine: (inode) => BigInt(inode) % tasks === BigInt(thisTaskIndex),
+      onFound: (count) => missing?.check(count),
     });
     this.context.atFailure(() => this.close());
-    const isAnyThere = await this.files.begin(kept);
-    if (!isAnyThere && thisTaskIndex === 0) collector.reportError(noFiles(this.pattern));
+    await this.files.begin(kept);
   }
 
   override nextTuple(): void | Promise<void> {

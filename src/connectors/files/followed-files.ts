@@ -14,6 +14,8 @@ interface FollowedFilesOptions {
   readonly offsets: FileOffsets;
   /** Decides by inode which of all files belong to this task. */
   readonly isMine: (inode: string) => boolean;
+  /** Gets the number of files for all tasks after each search. */
+  readonly onFound: (count: number) => void;
 }
 
 export interface ReadLines {
@@ -33,16 +35,15 @@ export class FollowedFiles {
     this.options = options;
   }
 
-  /** `kept`: the loaded offsets. Returns false when no file matches the pattern now. */
-  async begin(kept: ReadonlyMap<string, Offset>): Promise<boolean> {
+  /** `kept`: the loaded offsets. */
+  async begin(kept: ReadonlyMap<string, Offset>): Promise<void> {
     const { runtime } = this.options;
-    const found = await this.find(kept);
+    await this.find(kept);
     for (const [inode, offset] of kept)
       if (this.options.isMine(inode) && !this.files.has(inode)) await this.followRenamed(inode, offset);
     this.timer = runtime.timers.every(roundMs, () => {
       this.round ??= this.goRound();
     });
-    return found > 0;
   }
 
   /** Returns lines of one of the files. `read`: all files are read to the end. `later`: a last line may be incomplete. */
@@ -86,8 +87,7 @@ export class FollowedFiles {
     }
   }
 
-  /** Returns how many files there are for all tasks. */
-  private async find(kept: ReadonlyMap<string, Offset>): Promise<number> {
+  private async find(kept: ReadonlyMap<string, Offset>): Promise<void> {
     const { runtime, pattern, isMine } = this.options;
     const found = await findFiles(runtime.fs, pattern);
     for (const each of found.filter(({ inode }) => isMine(inode))) {
@@ -97,7 +97,7 @@ export class FollowedFiles {
     }
     const inodes = new Set(found.map(({ inode }) => inode));
     for (const file of this.files.values()) file.isLeft = !inodes.has(file.inode);
-    return found.length;
+    this.options.onFound(found.length);
   }
 
   private async follow(found: FoundFile, before: Offset | null): Promise<FollowedFile | null> {

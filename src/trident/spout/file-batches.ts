@@ -7,6 +7,7 @@ import {
   findFiles,
   findRenamed,
   leftMs,
+  MissingFiles,
   markAt,
   type Offset,
   openFound,
@@ -41,6 +42,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #context: SystemContext;
   readonly #runtime: Runtime;
   readonly #pattern: string;
+  readonly #missing: MissingFiles;
   readonly #offsets: FileOffsets;
   /** For each inode, how far the batches have read. Null: not known yet. */
   #places: Map<string, Offset> | null = null;
@@ -53,6 +55,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     this.#context = context;
     this.#runtime = context.runtime;
     this.#pattern = pattern;
+    this.#missing = new MissingFiles(context, pattern);
     this.#offsets = offsets;
   }
 
@@ -124,6 +127,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
         await this.#offsets.forget(inode);
       }
     }
+    this.#missing.check(found.length);
     return found;
   }
 

@@ -146,6 +146,8 @@ describe("FileSpout", () => {
       reading.cluster.errors.map(({ code }) => code),
       ["SL-FILES-NONE"],
     );
+    for (let minute = 0; minute < 6; minute++) await reading.wait(59_000);
+    assert.equal(reading.cluster.errors.length, 2, "it is reported again before status forgets it");
     await reading.write("a.txt", "late\n");
     await reading.until(1);
     await reading.end();

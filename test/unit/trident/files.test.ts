@@ -11,6 +11,17 @@ const numbered = (from: number, to: number) =>
   Array.from({ length: to - from }, (_, index) => `line ${from + index} ${"x".repeat(90)}\n`).join("");
 
 describe("a FileBatchSpout", () => {
+  it("reports that no file matches its pattern", async () => {
+    const cluster = new VirtualCluster();
+    const topology = new TridentTopology();
+    topology.newStream<"line" | "file">("logs", new FileBatchSpout("/logs/*.log")).peek(() => {});
+    await cluster.complete(topology.build(), quick);
+    assert.deepEqual(
+      cluster.errors.map(({ code }) => code),
+      ["SL-FILES-NONE"],
+    );
+  });
+
   it("reads every line once and then ends, over several batches and tasks", async () => {
     const cluster = new VirtualCluster();
     const { fs } = cluster.runtime;
