@@ -166,7 +166,8 @@ function topologyTroubles(topology: TopologyStatus): StatusPart[] {
   const why = (language: Language) =>
     scheduling === "" ? "" : ` (${visibleText(translateScheduling(scheduling, language))})`;
   const isSilent = status === "ACTIVE" && (workers === 0 || silent.length > 0);
-  if (isSilent && errors.length === 0 && uptimeSecs < startingSecs)
+  const hasNoSlot = workers === 0 && scheduling.startsWith("Not enough slots");
+  if (isSilent && !hasNoSlot && errors.length === 0 && uptimeSecs < startingSecs)
     return [{ well: true, text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` } }];
   // The death of a worker is over once another one lives in its slot.
   const present = errors.filter(({ component, worker }) => component !== "__system" || silent.includes(worker));

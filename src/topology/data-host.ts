@@ -38,7 +38,10 @@ export function requireDataHost({ host, conf, topologyName, reportError }: Task,
         en: `${path} was last used on ${dataHost}; the task now uses what it finds on ${host}`,
         zh: `${path} 上次是在 ${dataHost} 上使用的；task 现在改用 ${host} 上现有的内容`,
       },
-      why: { en: `${topologyHostKey} names ${host}`, zh: `${topologyHostKey} 指定了 ${host}` },
+      why: {
+        en: `the topology runs only on ${host}, by your choice or for another of its files (${topologyHostKey})`,
+        zh: `topology 只在 ${host} 上运行：这是你指定的，或因为它的另一个文件在这里（${topologyHostKey}）`,
+      },
       hint: {
         en: `if you have not copied the data from ${dataHost}, the results lack it`,
         zh: `如果你没有从 ${dataHost} 复制数据，结果里就缺少这部分`,

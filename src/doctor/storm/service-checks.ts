@@ -33,7 +33,9 @@ export function checkServices(facts: ServiceFacts, reach: Reach): Finding[] {
     ...unfetched
       .filter(({ seconds }) => seconds >= unfetchedMinSecs)
       .map(({ name, seconds, place }) => warning("SL-DOCTOR-DRPC-FUNCTION", { name, seconds }, place)),
-    ...topologies.flatMap((topology) => checkTopology(topology, free, reach)),
+    ...topologies.flatMap(
+      (topology) => checkOnlyHost(topology, supervisors, reach) ?? checkTopology(topology, free, reach),
+    ),
   ];
 }
 
@@ -55,6 +57,20 @@ function checkLeader({ leader, seeds }: ServiceFacts, reach: Reach): Finding[] {
   if (leader === null) return [error("SL-DOCTOR-NIMBUS-LEADER", { seeds }, seeds, starting(reach, "nimbus"))];
   const { host, port, seed, problem } = leader;
   return problem === null ? [] : [error("SL-DOCTOR-NIMBUS-NAME", { host, port, seed, problem }, seed)];
+}
+
+/** Free slots on other hosts do not help a topology that must run on one host. Null: that is not its trouble. */
+function checkOnlyHost(
+  topology: TopologyFacts,
+  supervisors: ServiceFacts["supervisors"],
+  reach: Reach,
+): Finding[] | null {
+  const { name, host, workers } = topology;
+  if (host === undefined || workers > 0) return null;
+  const hosts = (supervisors ?? []).flatMap((each) => (each.slots > each.usedSlots ? [each.host] : [])).sort();
+  return [
+    error("SL-DOCTOR-TOPOLOGY-HOST", { topology: name, host, hosts: hosts.join(", ") || "-" }, on(reach, "status")),
+  ];
 }
 
 function checkTopology(topology: TopologyFacts, free: number, reach: Reach): Finding[] {

@@ -11,6 +11,8 @@ export interface TopologyFacts {
   readonly wantedWorkers: number;
   readonly workers: number;
   readonly messageSecs: number;
+  /** The only host that may run its workers. */
+  readonly host?: string;
   /** True: at least one executor has reported its numbers. */
   readonly hasStarted: boolean;
   readonly errors: readonly ComponentError[];
@@ -35,7 +37,9 @@ export async function topologyFacts(
   const messageSecs = Number(conf["topology.message.timeout.secs"] ?? 30);
   const errors = freshErrors(info, clock.nowMs() / 1000);
   const hasStarted = info.executors.some(({ stats }) => stats !== undefined);
-  return { id, name, status, wantedWorkers, workers, messageSecs, hasStarted, errors, spouts: spoutsOf(info) };
+  const host = conf["storm-lab.topology.host"];
+  const facts = { id, name, status, wantedWorkers, workers, messageSecs, hasStarted, errors, spouts: spoutsOf(info) };
+  return typeof host === "string" ? { ...facts, host } : facts;
 }
 
 function spoutsOf({ executors }: TopologyInfo): TopologyFacts["spouts"] {

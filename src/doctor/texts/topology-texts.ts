@@ -13,6 +13,20 @@ export const topologyTexts = {
     ],
     ["storm-lab scale supervisor=+1, or kill a topology", "storm-lab scale supervisor=+1，或终止一个 topology"],
   ),
+  "SL-DOCTOR-TOPOLOGY-HOST": text(
+    [
+      "{topology} may run only on {host}, which offers it no slot; hosts with free slots: {hosts}",
+      "{topology} 只能在 {host} 上运行，而那里没有 slot 可用；有空闲 slot 的主机：{hosts}",
+    ],
+    [
+      "storm-lab.topology.host names that host: you have set it, or the topology's files lie there",
+      "storm-lab.topology.host 指定了那台主机：可能是你设置的，也可能 topology 的文件在那里",
+    ],
+    [
+      "start the supervisor there or free a slot; if the name is wrong, kill the topology and submit it with the right one",
+      "启动那里的 supervisor，或腾出一个 slot；如果名字写错了，终止 topology，用正确的名字重新提交",
+    ],
+  ),
   "SL-DOCTOR-NO-SLOTS": text(
     ["the supervisor on {host} offers no slots: {problem}", "{host} 上的 supervisor 不提供 slot：{problem}"],
     [

@@ -164,6 +164,7 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
     onCluster({ yamls: [yaml("node1", { callSecs: 10 }), yaml("node2", { callSecs: 10 })] }),
 
   "SL-DOCTOR-SLOTS": () => onTopology({ workers: 1 }),
+  "SL-DOCTOR-TOPOLOGY-HOST": () => onTopology({ workers: 0, host: "nod3" }),
   "SL-DOCTOR-FILE-MISSING": () =>
     onTopology({ errors: [{ ...failure, text: "ENOENT: no such file, open 'words.txt'" }] }),
   "SL-DOCTOR-COMPONENT-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x" }] }),
