@@ -36,6 +36,8 @@ export async function verifyCluster(
     const [first] = ended;
     if (first !== undefined) throw await daemonEnded(runtime, first);
     const missing = await missingOf(runtime, layout, isUnchanged);
+    // One check can last until the cluster works, and Ctrl-C may have come meanwhile.
+    checkpoint();
     if (missing === null) return;
     if (runtime.clock.monotonicMs() > deadlineMs) throw notInTime(missing, layout, waitMs, isUnchanged);
     await pause(runtime.timers, pollMs);
