@@ -107,10 +107,10 @@ export class LocalSite implements Site {
     return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
   }
 
-  /** A supervisor would restart its workers, so it ends before them; ZooKeeper ends last. */
+  /** Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them. */
   async stop(rows: readonly ProcessRow[]): Promise<string[]> {
     const stopped: string[] = [];
-    for (const role of ["prometheus", "ui", "drpc", "supervisor", "worker", "nimbus", "zookeeper"]) {
+    for (const role of ["nimbus", "prometheus", "ui", "drpc", "supervisor", "worker", "zookeeper"]) {
       const processes = await this.#running(rows.filter((row) => row.role === role));
       await Promise.all(processes.map((process) => endProcess(this.#place.runtime, process)));
       stopped.push(...processes.map(({ id }) => id));

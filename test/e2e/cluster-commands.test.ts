@@ -64,7 +64,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(stranger, /SL-ZK-NO-AUTH/);
     for (const file of [lab.clientYaml(), `${lab.folder()}/node2/conf/storm.yaml`])
       assert.equal((await stat(file)).mode & 0o777, 0o600, "it holds the password");
-    assert.match(await lab.run(["stop"]), /^stopped ui1, drpc1, supervisor1, supervisor2, nimbus1, zookeeper1/);
+    assert.match(await lab.run(["stop"]), /^stopped nimbus1, ui1, drpc1, supervisor1, supervisor2, zookeeper1/);
     await lab.assertNoneLeft();
     assert.match(await lab.run(["status", "--exit-code"], 4), /^$/);
     await lab.run(["start"]);
@@ -179,7 +179,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     const ids = (await lab.processes()).map(({ id }) => id);
     await using stop = startProcess(`${lab.folder()}/stop-all.sh`, [], { cwd: "/" });
     await stop.assertExit(0, timeouts.cluster);
-    assert.match(stop.stdout, /supervisor1 stopped[\s\S]*nimbus1 stopped[\s\S]*zookeeper1 stopped/);
+    assert.match(stop.stdout, /nimbus1 stopped[\s\S]*supervisor1 stopped[\s\S]*zookeeper1 stopped/);
     await lab.assertNoneLeft();
     await using start = startProcess(`${lab.folder()}/start-all.sh`, [], { cwd: "/" });
     await start.assertExit(0, timeouts.cluster);
