@@ -178,7 +178,9 @@ export const whoGetsTheTuple: Lab = {
         ({ readers, emitted }) => {
           const named = readers.find(({ stream }) => stream !== "default");
           if (named === undefined) {
-            const streams = Object.entries(emitted).map(([stream, count]) => `${stream} (${count})`);
+            const streams = Object.entries(emitted)
+              .map(([stream, count]) => `${stream} (${count})`)
+              .sort();
             const seen = {
               en: `fruits emits on ${streams.join(", ")}; bolts read only default`,
               zh: `fruits 发到 ${streams.join("、")}；各个 bolt 只读 default`,
