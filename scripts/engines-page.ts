@@ -7,14 +7,7 @@ const onlyOurs = "only in TypeScript";
 const inJava: Readonly<Record<string, string>> = {
   ...{ groupings: yes, partialKey: yes, partialKeyElse: yes, customGrouping: yes, coordination: yes, functions: yes },
   ...{ tracking: yes, windows: yes, ticks: yes, hooks: yes, errors: yes, programs: yes },
-  ...{
-    emitAnswer: yes,
-    workerFacts: yes,
-    resetTimeout: yes,
-    files: onlyOurs,
-    publish: onlyOurs,
-    sqliteOnHosts: onlyOurs,
-  },
+  ...{ emitAnswer: yes, workerFacts: yes, resetTimeout: yes, files: onlyOurs, publish: onlyOurs },
   direct: `${yes}, in Java`,
   directOfPrograms: "the worker ends here, too; the submit cannot see such a program in a jar",
   trident: `${yes}, Storm's own`,

@@ -111,14 +111,10 @@ export const features = {
   windows: { name: { en: "windowed bolts", zh: "窗口 bolt" }, onApacheStorm: "yes" },
   states: {
     name: { en: "stateful bolts, saved in SQLite or Redis", zh: "带状态的 bolt，状态保存在 SQLite 或 Redis" },
-    onApacheStorm: "yes",
-  },
-  sqliteOnHosts: {
-    name: { en: "a SQLite state on several hosts", zh: "多台主机上的 SQLite 状态" },
     onApacheStorm: "less",
     why: {
-      en: "a task that moves to another host finds an empty or an old file there; use Redis",
-      zh: "task 换到另一台主机后，用到的是空的或过时的文件；请使用 Redis",
+      en: "with SQLite, a task that moves to another host finds an empty or an old file there; use Redis on several hosts",
+      zh: "使用 SQLite 时，task 换到另一台主机后会用到空的或过时的文件；多台主机请使用 Redis",
     },
     word: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
   },
