@@ -6,7 +6,6 @@ import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import { type Member, SimulatedEnsemble } from "./ensemble.ts";
 
 const nodeCount = 600;
-const data = Buffer.alloc(4000, "x");
 
 function listNodes({ server }: Member): string[] {
   const { nodes } = must(server, "a running server").database.tree;
@@ -14,11 +13,13 @@ function listNodes({ server }: Member): string[] {
 }
 
 describe("a leader whose follower lacks a large tree", () => {
-  for (const [kind, settings] of [
-    ["SNAP", ["snapshotSizeFactor=-1"]],
-    ["DIFF", ["snapshotSizeFactor=100000"]],
+  for (const [kind, reason, settings, dataBytes] of [
+    ["SNAP", "the log may not be used", ["snapshotSizeFactor=-1"], 4000],
+    ["DIFF", "the log has what is missing", ["snapshotSizeFactor=100000"], 4000],
+    ["SNAP", "too much of one log file is missing", [], 8000],
   ] as const) {
-    it(`takes writes while it sends a ${kind}, and the follower ends with the same tree`, async () => {
+    const data = Buffer.alloc(dataBytes, "x");
+    it(`takes writes while it sends a ${kind} because ${reason}, and the follower ends with the same tree`, async () => {
       const logs: string[] = [];
       const world = new SimulatedWorld({ seed: 1, log: ({ message }) => logs.push(message) });
       /** The leader's last zxid when each piece of an image was encoded. */

@@ -13,7 +13,8 @@ export const logHeader = Buffer.from("5a4b4c47000000020000000000000000", "hex");
 const endOfRecord = 0x42;
 /** The checksum has 8 bytes, the length 4. */
 const prefixBytes = 12;
-const readBytes = 1024 * 1024;
+/** One turn decodes so many bytes, in a few milliseconds. A leader serves its clients while it reads its log for a learner. */
+const readBytes = 128 * 1024;
 const zeros = Buffer.alloc(readBytes);
 /** This is the size of a transaction header alone, so a shorter entry is invalid. */
 const entryBytesMin = 32;

@@ -29,6 +29,10 @@ const snapshotSignature = Buffer.from("\0\0\0\nBenWasHere", "latin1");
 const bytesInTurnMax = 64 * 1024;
 /** ZooKeeper's default for commitLogCount: a longer DIFF comes from the log files. */
 const diffInOneTurnMax = 500;
+/** A DIFF of few transactions can still be large: each may have a megabyte. */
+const diffBytesInOneTurnMax = 1024 * 1024;
+/** A DIFF from the log files is held in memory. It may always have so many bytes, however small the newest snapshot is. */
+const diffBytesAllowed = 4 * 1024 * 1024;
 
 export class LearnerHandler {
   sid = -1;
@@ -174,7 +178,8 @@ export class LearnerHandler {
       log.info(`Sending ${choice.kind.toUpperCase()} zxid=${printZxid(choice.zxid)} to learner ${learner}`);
       this.send(choice.kind === "diff" ? packetType.diff : packetType.trunc, choice.zxid, null);
       const packets = encodeCommitted(choice.missing);
-      if (choice.missing.length <= diffInOneTurnMax) {
+      const bytes = choice.missing.reduce((sum, proposal) => sum + proposal.bytes.length, 0);
+      if (choice.missing.length <= diffInOneTurnMax && bytes <= diffBytesInOneTurnMax) {
         for (const packet of packets) this.sendEncoded(packet);
         return null;
       }
@@ -207,6 +212,7 @@ export class LearnerHandler {
     for (const bytes of backlog) this.connection.sendBytes(bytes);
   }
 
+  /** Returns no transactions if the learner lacks too many bytes, so that it gets a SNAP. */
   async #readLog(learnerZxid: Zxid): Promise<Proposal[]> {
     const proposals: Proposal[] = [];
     const { snapshotSizeFactor } = this.#master.ensemble;
@@ -214,7 +220,12 @@ export class LearnerHandler {
     const bytesMax = this.#database.newestSnapshotBytes * snapshotSizeFactor;
     const entries = await this.#database.committedFromLog(learnerZxid, bytesMax);
     if (entries === null) return proposals;
-    for await (const proposal of entries) proposals.push(proposal);
+    let bytes = 0;
+    for await (const proposal of entries) {
+      bytes += proposal.bytes.length;
+      if (bytes > Math.max(bytesMax, diffBytesAllowed)) return [];
+      proposals.push(proposal);
+    }
     return proposals;
   }
 
