@@ -1,0 +1,83 @@
+/**
+ * `npm run release` builds everything that a release consists of into `release/VERSION`, and checks each file as a user would use it. It
+ * publishes nothing. It needs Linux, tar, and the package registry for the Node of other systems.
+ */
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { architectures } from "./binary/native-files.ts";
+import { runTool, withFolder } from "./binary/tools.ts";
+import { describeCommit } from "./commit.ts";
+import { checkBundle, checkExecutable, checkPlayground, checkTarball } from "./release/checks.ts";
+import { findReleaseProblems, formatChecksums } from "./release/manifest.ts";
+
+const bundleSystems = ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64"];
+
+const root = join(import.meta.dirname, "..");
+const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
+const target = join(root, "release", version);
+const commit = describeCommit();
+const changelog = readFileSync(join(root, "CHANGELOG.md"), "utf8");
+const problems = findReleaseProblems({ version, commit, changelog, isBuilt: existsSync(target) });
+if (problems.length > 0) {
+  process.stderr.write(problems.map((problem) => `✗ ${problem}\n`).join(""));
+  process.exit(1);
+}
+
+/** The folder gets its name only when every file has passed. */
+const unfinished = `${target}.unfinished`;
+const built: string[] = [];
+rmSync(unfinished, { recursive: true, force: true });
+mkdirSync(unfinished, { recursive: true });
+try {
+  await buildAll();
+  const files = built.map((name) => [name, readFileSync(join(unfinished, name))] as const);
+  writeFileSync(join(unfinished, "SHA256SUMS"), formatChecksums(files));
+  runTool("sha256sum", ["--check", "--strict", "SHA256SUMS"], unfinished);
+  renameSync(unfinished, target);
+  process.stdout.write(`release/${version} has ${built.length} files and SHA256SUMS, from commit ${commit}.\n`);
+} finally {
+  rmSync(unfinished, { recursive: true, force: true });
+}
+
+async function buildAll(): Promise<void> {
+  const runNode = (...args: string[]) => runTool(process.execPath, args, root);
+  await addFile(`storm-lab-${version}.tgz`, (file, folder) => {
+    runTool("npm", ["pack", "--silent", "--pack-destination", unfinished], root);
+    return checkTarball(file, folder, version);
+  });
+  for (const arch of architectures) {
+    await addFile(`storm-lab-${version}-linux-${arch}`, (file, folder) => {
+      runNode("scripts/binary.ts", "--arch", arch, "--output", file);
+      return checkExecutable(file, folder, version, arch);
+    });
+  }
+  for (const system of bundleSystems) {
+    await addFile(`storm-lab-${version}-${system}.tar.gz`, (file, folder) => {
+      runNode("bin/storm-lab.mjs", "bundle", "export", file, "--for", system);
+      return checkBundle(file, folder, version, system);
+    });
+  }
+  await addFile(`storm-lab-${version}-playground.html`, (file) => {
+    copyFileSync(join(root, "dist", "playground.html"), file);
+    return checkPlayground(file);
+  });
+}
+
+/** `build` writes the file, checks it in an empty folder, and returns what the check has shown. */
+async function addFile(name: string, build: (file: string, folder: string) => string): Promise<void> {
+  const file = join(unfinished, name);
+  await withFolder(async (folder) => {
+    const result = build(file, folder);
+    process.stdout.write(`✓ ${name}  ${Math.ceil(statSync(file).size / 1_000_000)} MB: ${result}\n`);
+  });
+  built.push(name);
+}

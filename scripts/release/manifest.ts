@@ -1,0 +1,45 @@
+/** Decides whether the sources may be released, and lists the files of a release. This code is pure. */
+import { createHash } from "node:crypto";
+
+export interface ReleaseSources {
+  /** The version in package.json. */
+  readonly version: string;
+  /** The result of `describeCommit`. */
+  readonly commit: string;
+  readonly changelog: string;
+  /** True: the folder of this version exists already. */
+  readonly isBuilt: boolean;
+}
+
+/** Returns one sentence for each reason against a release, with what to do. */
+export function findReleaseProblems({ version, commit, changelog, isBuilt }: ReleaseSources): string[] {
+  const problems: string[] = [];
+  if (!/^[0-9a-f]+$/.test(commit))
+    problems.push(`A release is built from a commit, but the sources are ${commit}. Commit your changes.`);
+  if (/^## (\S+)$/m.exec(/^## .*$/m.exec(changelog)?.[0] ?? "")?.[1] !== version)
+    problems.push(`The first section of CHANGELOG.md is not "## ${version}". Write it, or change package.json.`);
+  if (isBuilt) problems.push(`release/${version} exists already. Remove it, or change the version in package.json.`);
+  return problems;
+}
+
+/** Returns the text of SHA256SUMS, in the format that `sha256sum --check` reads. */
+export function formatChecksums(files: readonly (readonly [name: string, bytes: Uint8Array])[]): string {
+  return files.map(([name, bytes]) => `${createHash("sha256").update(bytes).digest("hex")}  ${name}\n`).join("");
+}
+
+/** The processor's number in the header: `e_machine` of ELF, and `cputype` of Mach-O. */
+const elfMachines = new Map([
+  [0x3e, "linux-x64"],
+  [0xb7, "linux-arm64"],
+]);
+const machOProcessors = new Map([
+  [0x01000007, "darwin-x64"],
+  [0x0100000c, "darwin-arm64"],
+]);
+
+/** Returns the system that a program is for, such as `linux-arm64`; undefined for any other file. */
+export function findSystem(program: Buffer): string | undefined {
+  if (program.length < 20) return undefined;
+  if (program.toString("latin1", 0, 4) === "\x7fELF") return elfMachines.get(program.readUInt16LE(18));
+  return program.readUInt32LE(0) === 0xfeedfacf ? machOProcessors.get(program.readUInt32LE(4)) : undefined;
+}
