@@ -18,6 +18,7 @@ export {
   StormLabError,
 } from "./errors.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
+export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } from "./folders.ts";
 export { FrameCutter } from "./frame-cutter.ts";
 export { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 export type { LogLine, LogSink } from "./log.ts";
@@ -47,6 +48,7 @@ export { Gates } from "./runtime/faults/gates.ts";
 export { ForwardingSocket } from "./runtime/forwarding-socket.ts";
 export { carriedFiles, joinFiles } from "./runtime/real/carried-files.ts";
 export { asNodeVariable } from "./runtime/real/environment.ts";
+export { realFileSystem } from "./runtime/real/file-system.ts";
 export { outputSink } from "./runtime/real/log-sinks.ts";
 export { networkOf } from "./runtime/real/network-of.ts";
 export { cutLines } from "./runtime/real/output-lines.ts";

@@ -1,6 +1,7 @@
 /** The error codes of every room in one table: for `explain`, for errors in Chinese, and for docs/errors.md, which is made from it. */
 import { classErrorCodes } from "../../labs/class/error-codes.ts";
 import { labErrorCodes } from "../../labs/engine/error-codes.ts";
+import { bundleErrorCodes } from "../../provision/bundle/error-codes.ts";
 import { provisionErrorCodes } from "../../provision/error-codes.ts";
 import { baseErrorCodes } from "../base/error-codes.ts";
 import type { ErrorCodes, Explanation } from "../base/index.ts";
@@ -68,6 +69,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     scheduleErrorCodes,
     simulateErrorCodes,
     provisionErrorCodes,
+    bundleErrorCodes,
     labErrorCodes,
     classErrorCodes,
   ]

@@ -29,7 +29,6 @@ const free = [
 /** Pure parts of a file that tests try alone. This list may only become shorter. */
 const triedAlone = [
   "src/base/runtime/real/carried-files.ts: filesOf",
-  "src/cli/commands/bundle/import.ts: checkedFiles",
   "src/cli/commands/cluster/log-reader.ts: entriesOf",
   "src/schedule/blacklist.ts: emptyBlacklist",
   "src/schedule/blacklist.ts: nextBlacklist",
@@ -43,6 +42,7 @@ const triedAlone = [
   "src/zookeeper/server/disk/purge.ts: purge",
   "src/zookeeper/server/requests/node-reaper.ts: reapable",
   "provision/apache/get-artifacts.ts: filesIn",
+  "provision/bundle/import.ts: checkedFiles",
   "provision/hosts/containers/node-image.ts: librariesIn",
   "labs/class/answers.ts: studentsMax",
 ];

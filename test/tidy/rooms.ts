@@ -151,6 +151,7 @@ export const rooms: readonly Room[] = [
     mayImport: ["base", "conf", "language", "client", "provision", "engine", "class"],
     doors: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
+  { path: "provision/bundle", mayImport: ["base", "language", "provision"], doors: ["index.ts"] },
   { path: "provision", mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc"], doors: ["index.ts"] },
   {
     path: "src/doctor",
@@ -186,6 +187,7 @@ export const rooms: readonly Room[] = [
       "supervisor",
       "simulate",
       "provision",
+      "bundle",
       "doctor",
       "language",
       "tui",

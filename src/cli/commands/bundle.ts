@@ -58,7 +58,7 @@ export const bundleCommand: CommandSpec = {
           completes: "file",
         },
       ],
-      run: async (context, input) => (await import("./bundle/export.ts")).runExport(context, input),
+      run: async (context, input) => (await import("./bundle-run.ts")).runExport(context, input),
     },
     {
       name: "import",
@@ -83,7 +83,7 @@ export const bundleCommand: CommandSpec = {
           default: "storm-lab",
         },
       ],
-      run: async (context, input) => (await import("./bundle/import.ts")).runImport(context, input),
+      run: async (context, input) => (await import("./bundle-run.ts")).runImport(context, input),
     },
   ],
 };

@@ -15,6 +15,8 @@ const pureModules = new Set(
     "module",
     "path",
     "stream",
+    "stream/consumers",
+    "stream/promises",
     "string_decoder",
     "url",
     "util",

@@ -31,7 +31,7 @@ function fileSystem(rights: { readonly file: number; readonly folder: number }):
       return new RealFileHandle(path, descriptor, mode);
     },
     readFile: (path) => call(path, (done) => fs.readFile(path, done)),
-    writeFile: (path, bytes) => call(path, (done) => fs.writeFile(path, bytes, { mode: rights.file }, done)),
+    writeFile: (path, bytes, mode = rights.file) => call(path, (done) => fs.writeFile(path, bytes, { mode }, done)),
     rename: (from, to) => call(from, (done) => fs.rename(from, to, done)),
     link: (target, path) => call(path, (done) => fs.symlink(target, path, done)),
     // A process that is about to end may still write into the folder; removing it is then tried again.

@@ -1,10 +1,8 @@
 /** Fetches the Node for another system's bundle. All other packages are the same everywhere: zeromq has the native parts of all systems. */
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import packageFile from "../../../../package.json" with { type: "json" };
-import { runTool } from "../../../../provision/index.ts";
-import { must, type Runtime } from "../../../base/index.ts";
+import packageFile from "../../package.json" with { type: "json" };
+import { createTemporaryFolder, must, type Runtime } from "../../src/base/index.ts";
+import { runTool } from "../index.ts";
 import { noNode } from "./errors.ts";
 
 /** Disposing removes the folder. */
@@ -24,8 +22,7 @@ export function nodePackageOf(system: string): string | undefined {
 /** Throws SL-BUNDLE-INCOMPLETE. */
 export async function fetchedNode(runtime: Runtime, system: string): Promise<FetchedNode> {
   const name = must(nodePackageOf(system), `a Node for ${system}`);
-  const work = await mkdtemp(join(tmpdir(), "storm-lab-"));
-  const remove = () => rm(work, { recursive: true, force: true });
+  const { path: work, [Symbol.asyncDispose]: remove } = await createTemporaryFolder(runtime, "storm-lab-");
   // `npm install` would refuse a package of another system.
   const wanted = `${name}@${versions[name]}`;
   let run = await runTool(runtime, "npm", ["pack", wanted, "--pack-destination", work, "--loglevel=error"]);

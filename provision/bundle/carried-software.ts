@@ -2,6 +2,7 @@
  * Puts Apache's programs into a bundle. Each is one archive. The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
  */
 import { basename } from "node:path";
+import type { TarFile } from "../../src/base/index.ts";
 import {
   type ApacheSoftware,
   apacheStormVersion,
@@ -17,8 +18,7 @@ import {
   softwareIn,
   unpackSoftware,
   workersStormOf,
-} from "../../../../provision/index.ts";
-import type { TarFile } from "../../../base/index.ts";
+} from "../index.ts";
 import { mavenInBundle } from "./carried-maven.ts";
 
 const inBundle = /^apache\/(\w[^/]*)\.tar$/;

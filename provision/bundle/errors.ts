@@ -1,6 +1,6 @@
 /** The errors of `storm-lab bundle`. */
-import { exitCodes, StormLabError } from "../../../base/index.ts";
-import type { Text } from "../../../language/index.ts";
+import { exitCodes, StormLabError } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
 
 export function damaged(file: string, why: string): StormLabError {
   return new StormLabError({

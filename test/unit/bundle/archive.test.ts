@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
+import { checkedFiles } from "../../../provision/bundle/import.ts";
 import { isStormLabError, readTar, tarEnd, tarEntry } from "../../../src/base/index.ts";
-import { checkedFiles } from "../../../src/cli/commands/bundle/import.ts";
 
 const long = `node_modules/${"a".repeat(80)}/${"b".repeat(90)}`;
 const contents: readonly (readonly [string, string])[] = [

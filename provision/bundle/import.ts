@@ -1,51 +1,61 @@
 /** Unpacks a bundle that export has written. It checks everything first, and unpacks either all or nothing. */
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync } from "node:fs";
-import { mkdir, readFile, rename, rm, rmdir, writeFile } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { exitCodes, readTar, StormLabError, type TarFile } from "../../../base/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
-import { openPlace } from "../cluster/place.ts";
-import { answer, commandSay } from "../texts.ts";
+import { exitCodes, type FileSystem, readTar, StormLabError, type TarFile } from "../../src/base/index.ts";
+import type { Place } from "../index.ts";
 import { giveMaven } from "./carried-maven.ts";
 import { putInPlace, withoutSoftware } from "./carried-software.ts";
 import { damaged, inTheWay } from "./errors.ts";
+import type { Installation } from "./installation.ts";
 
 /** A bundle has some 200 MB, and 500 MB with Java's files. */
 const bytesMax = 1024 * 1024 * 1024;
 
-export async function runImport(context: CommandContext, { args, options }: CommandInput): Promise<void> {
-  const file = resolve(String(args.file));
-  const folder = resolve(String(options.dir));
-  if (existsSync(folder) && !isEmpty(folder)) throw inTheWay(folder);
-  const archive = await readFile(file).catch((error: Error) => Promise.reject(unreadable(file, error)));
+export interface ImportOptions {
+  /** The absolute path of the archive. */
+  readonly file: string;
+  /** The absolute path of the folder to unpack into. It must be new or empty. */
+  readonly folder: string;
+}
+
+export interface ImportResult {
+  readonly folder: string;
+  /** The number of files in the folder. */
+  readonly files: number;
+  /** The folders of Apache's programs that the bundle has carried. */
+  readonly software: readonly string[];
+  /** Maven's local repository. Null: the bundle has no files for Maven. */
+  readonly maven: string | null;
+}
+
+/** Checks a bundle and unpacks it. Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything. */
+export async function importBundle(
+  place: Place,
+  installation: Installation,
+  { file, folder }: ImportOptions,
+): Promise<ImportResult> {
+  const { fs } = installation;
+  if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw inTheWay(folder);
+  const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(unreadable(file, error)));
   const carried = checkedFiles(file, archive);
-  const place = openPlace(context, "bundle");
   const software = await putInPlace(place, carried);
-  const maven = await giveMaven(place, carried);
+  const maven = await giveMaven(place, installation, carried);
   const files = withoutSoftware(carried);
-  const aside = `${folder}.${process.pid}`;
+  const partial = `${folder}.${place.runtime.processes.pid}`;
   try {
     for (const { path, isExecutable, bytes } of files) {
-      const target = join(aside, path);
-      await mkdir(dirname(target), { recursive: true });
-      await writeFile(target, bytes, { mode: isExecutable ? 0o755 : 0o644 });
+      const target = join(partial, path);
+      await fs.makeDirectory(dirname(target));
+      await fs.writeFile(target, bytes, isExecutable ? 0o755 : 0o644);
     }
-    if (existsSync(folder)) await rmdir(folder);
-    await rename(aside, folder);
+    // A rename replaces an empty folder, and fails if somebody has put a file there meanwhile.
+    await fs.rename(partial, folder);
   } catch (error) {
-    await rm(aside, { recursive: true, force: true });
+    await fs.remove(partial);
     throw error;
   }
-  const say = commandSay(context);
-  const lines = [
-    ...software.map((home) => say("softwareInPlace", { home })),
-    ...(maven === null ? [] : [say("mavenInPlace", { folder: maven })]),
-    say("unpacked", { count: files.length, folder }),
-  ];
-  const text = `${lines.join("\n")}\n\n${say("next")}  ${folder}/storm-lab up\n`;
-  answer(context, { v: 1, type: "bundle", folder, files: files.length, software, maven }, text);
+  return { folder, files: files.length, software, maven };
 }
 
 /** Throws SL-BUNDLE-DAMAGED. */
@@ -85,12 +95,11 @@ function isSafe(path: string): boolean {
   return !path.includes("\\") && path.split("/").every((part) => part !== "" && part !== "." && part !== "..");
 }
 
-function isEmpty(folder: string): boolean {
-  try {
-    return readdirSync(folder).length === 0;
-  } catch {
-    return false;
-  }
+function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
+  return fs.list(folder).then(
+    (names) => names.length === 0,
+    () => false,
+  );
 }
 
 function unreadable(file: string, error: NodeJS.ErrnoException): StormLabError {

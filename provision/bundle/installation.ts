@@ -1,0 +1,15 @@
+/** Describes the storm-lab that exports or imports a bundle. */
+import type { FileSystem } from "../../src/base/index.ts";
+
+export interface Installation {
+  /** The folder with storm-lab's package.json. */
+  readonly packageFolder: string;
+  /** Node's name for this platform and processor, such as `linux-x64`. */
+  readonly system: string;
+  /** The executable, if storm-lab runs as a single file. Null: it is an npm package. */
+  readonly singleFile: string | null;
+  /** The user's home folder, where Maven keeps its repository by default. */
+  readonly userHome: string;
+  /** Writes the archive, the unpacked program and Maven's files. Other users may need them, unlike the files of a cluster. */
+  readonly fs: FileSystem;
+}
