@@ -1,6 +1,7 @@
 /** Calls the ports of a cluster, storm-lab's or Apache Storm's, with types. */
 export { type BlobDownload, downloadBlob } from "./blob-download.ts";
 export { keepBlob } from "./blob-upload.ts";
+export { benchmarkDRPC, type DRPCBenchmarkReport } from "./drpc-benchmark.ts";
 export {
   DRPCClient,
   type DRPCClientOptions,
