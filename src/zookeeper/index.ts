@@ -12,10 +12,11 @@ export type {
 } from "./client/client.ts";
 export { type Host, hostText, parseConnectString } from "./client/connect-string.ts";
 export { Connection } from "./client/connection.ts";
-export { askFourLetterWord } from "./client/four-letter-word.ts";
+export { askEachServer, askFourLetterWord } from "./client/four-letter-word.ts";
 export { ownSessionAdapter } from "./client/own-session.ts";
 export { checkPath } from "./client/paths.ts";
 export type { AuthInfo } from "./client/session-adapter.ts";
+export { createParents, deleteNodes, listSubtree, noNodeError } from "./client/subtrees.ts";
 export { openZooKeeper } from "./client/zookeeper-client.ts";
 
 /** Returns the adapter for node-zookeeper-client. The first call loads the package. */

@@ -1,12 +1,15 @@
-/** Does the work of the `zk` commands. Each command opens a client of its own. */
-import { exitCodes, StormLabError, shellWord } from "../../base/index.ts";
+/** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
+import { shellWord } from "../../base/index.ts";
 import { dataJson, dataText, statJson, statText } from "../../state/index.ts";
 import {
   type AuthInfo,
-  askFourLetterWord,
-  type Host,
+  askEachServer,
+  createParents,
+  deleteNodes,
   hostText,
+  listSubtree,
   loadPackageSessionAdapter,
+  noNodeError,
   openZooKeeper,
   ownSessionAdapter,
   parseConnectString,
@@ -41,15 +44,7 @@ export async function runFourLetter(context: CommandContext, input: CommandInput
     throw badOption("the word", word, { en: "four small letters, such as srvr", zh: "四个小写字母，例如 srvr" });
   const { runtime, servers } = await openServers(context, input);
   const hosts = parseConnectString(servers);
-  const errors: unknown[] = [];
-  const ask = async (host: Host) =>
-    askFourLetterWord(runtime, host, word, patienceMs).catch((error: unknown) => {
-      errors.push(error);
-      return null;
-    });
-  const answers = await Promise.all(hosts.map(ask));
-  // If only some servers are down, the answer says which ones.
-  if (errors.length === hosts.length) throw errors[0];
+  const answers = await askEachServer(runtime, hosts, word, patienceMs);
   for (const [index, host] of hosts.entries()) {
     const server = hostText(host);
     const text = answers[index] ?? null;
@@ -75,8 +70,6 @@ async function openServers(
 /** A person is waiting, so a missing server is reported soon. */
 const patienceMs = 3000;
 const sessionTimeoutMs = 10_000;
-/** The maximum number of nodes that `ls -R` and `delete -r` visit. */
-const treeNodesMax = 1_000_000;
 
 interface Call {
   readonly context: CommandContext;
@@ -89,19 +82,19 @@ export const zkActions = { ls, get, stat, create, set, delete: remove, watch } a
 
 async function ls({ context, client, input, path }: Call): Promise<void> {
   if (input.options.recursive === true) {
-    const paths = await subtree(client, path);
+    const paths = await listSubtree(client, path);
     answer(context, { path, paths }, paths.map((one) => `${one}\n`).join(""));
     return;
   }
   const found = await client.getChildren(path);
-  if (found === null) throw noNode(path);
+  if (found === null) throw noNodeError(path);
   const children = [...found.children].sort();
   answer(context, { path, children }, children.map((name) => `${name}\n`).join(""));
 }
 
 async function get({ context, client, input, path }: Call): Promise<void> {
   const node = await client.getData(path);
-  if (node === null) throw noNode(path);
+  if (node === null) throw noNodeError(path);
   const raw = input.options.raw === true;
   const stat = input.options.stat === true ? statText(node.stat) : "";
   const data = { path, ...dataJson(path, node.data, raw), stat: statJson(node.stat) };
@@ -110,7 +103,7 @@ async function get({ context, client, input, path }: Call): Promise<void> {
 
 async function stat({ context, client, path }: Call): Promise<void> {
   const found = await client.exists(path);
-  if (found === null) throw noNode(path);
+  if (found === null) throw noNodeError(path);
   answer(context, { path, stat: statJson(found) }, statText(found));
 }
 
@@ -124,7 +117,7 @@ async function create({ context, client, input, path }: Call): Promise<void> {
   }
   const numbered = sequential === true ? "persistentSequential" : "persistent";
   const mode = container === true ? "container" : ttl === undefined ? numbered : (`${numbered}WithTtl` as const);
-  if (parents === true) await createAbove(client, path);
+  if (parents === true) await createParents(client, path);
   const ttlMs = ttl === undefined ? {} : { ttlMs: wholeNumber("--ttl", ttl, 0) };
   const made = await client.create(path, textOf(input), { mode, ...ttlMs });
   answer(context, { path: made }, `${made}\n`);
@@ -136,13 +129,14 @@ async function set({ context, client, input, path }: Call): Promise<void> {
 }
 
 async function remove({ context, client, input, path }: Call): Promise<void> {
-  const paths = input.options.recursive === true ? (await subtree(client, path)).reverse() : [path];
-  if (paths.length > 1 && input.options.yes !== true) await agreeToDelete(context, path, paths.length);
-  for (const one of paths) {
-    const gone = await client.delete(one, one === path ? versionOf(input) : -1);
-    if (!gone && one === path) throw noNode(path);
-  }
-  answer(context, { path, deleted: paths.length }, `deleted ${paths.length === 1 ? path : `${paths.length} nodes`}\n`);
+  const deleted = await deleteNodes(client, path, {
+    recursive: input.options.recursive === true,
+    version: versionOf(input),
+    confirm: async (count) => {
+      if (input.options.yes !== true) await agreeToDelete(context, path, count);
+    },
+  });
+  answer(context, { path, deleted }, `deleted ${deleted === 1 ? path : `${deleted} nodes`}\n`);
 }
 
 /** A single command could delete the state of a whole cluster. */
@@ -178,26 +172,6 @@ async function watch({ context, client, input, path }: Call): Promise<void> {
   await enough;
 }
 
-/** Returns the node and everything below it, level by level, parents first. Throws SL-ZK-NO-NODE. */
-async function subtree(client: ZooKeeperClient, path: string): Promise<string[]> {
-  if ((await client.exists(path)) === null) throw noNode(path);
-  const paths = [path];
-  for (let at = 0; at < paths.length && paths.length <= treeNodesMax; at++) {
-    const parent = paths[at] as string;
-    const names = [...((await client.getChildren(parent))?.children ?? [])].sort();
-    for (const name of names) paths.push(parent === "/" ? `/${name}` : `${parent}/${name}`);
-  }
-  return paths;
-}
-
-async function createAbove(client: ZooKeeperClient, path: string): Promise<void> {
-  const parts = path.split("/").slice(1, -1);
-  for (let count = 1; count <= parts.length; count++) {
-    const above = `/${parts.slice(0, count).join("/")}`;
-    if ((await client.exists(above)) === null) await client.create(above);
-  }
-}
-
 function textOf({ args }: CommandInput): Buffer | null {
   return args.data === undefined ? null : Buffer.from(String(args.data));
 }
@@ -210,14 +184,4 @@ function authOf(text: string): { scheme: string; auth: Buffer } {
   const colon = text.indexOf(":");
   if (colon < 1) throw badOption("--auth", text, "SCHEME:DATA, such as digest:user:password");
   return { scheme: text.slice(0, colon), auth: Buffer.from(text.slice(colon + 1)) };
-}
-
-function noNode(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-NO-NODE",
-    what: `there is no node ${path}`,
-    why: "nobody has created it, or it was deleted",
-    hint: "storm-lab zk ls / -R   lists all nodes",
-    exitCode: exitCodes.refused,
-  });
 }

@@ -41,3 +41,21 @@ export async function askFourLetterWord(
     socket.end();
   });
 }
+
+/** Asks all servers at the same time. Null stands for a server that does not answer. If none answers, it throws the first error. */
+export async function askEachServer(
+  runtime: Runtime,
+  hosts: readonly Host[],
+  command: string,
+  timeoutMs: number,
+): Promise<(string | null)[]> {
+  const errors: unknown[] = [];
+  const ask = (host: Host) =>
+    askFourLetterWord(runtime, host, command, timeoutMs).catch((error: unknown) => {
+      errors.push(error);
+      return null;
+    });
+  const responses = await Promise.all(hosts.map(ask));
+  if (errors.length === hosts.length) throw errors[0];
+  return responses;
+}
