@@ -91,7 +91,7 @@ export { askAnyNimbus } from "./processes/ask-nimbus.ts";
 export { networkFaults } from "./processes/fault-file.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { removeStalePidFile, stalePidFiles } from "./processes/stale-pid-files.ts";
-export { lastWordsIn, requireNewPorts } from "./processes/start-errors.ts";
+export { requireNewPorts } from "./processes/start-errors.ts";
 export type { Ended, Host, Hosts, PersonsTerminal, RunOptions } from "./site/host.ts";
 export {
   clusterFileOf,
@@ -107,19 +107,17 @@ export {
   connectString,
   type EnsembleLayout,
   layoutEnsemble,
-  type Seat,
   serversMax,
 } from "./zookeeper-ensemble/layout.ts";
 export {
-  readEnsemble,
-  requireFreePorts,
-  runningPid,
-  type ServerStatus,
-  startSeat,
-  statusOf,
-  stopSeat,
-} from "./zookeeper-ensemble/servers.ts";
-export { writeEnsemble } from "./zookeeper-ensemble/tree.ts";
+  ensembleStatus,
+  launchEnsemble,
+  type ServerSelection,
+  selectServers,
+  startServers,
+  stopServers,
+} from "./zookeeper-ensemble/operations.ts";
+export type { ServerStatus } from "./zookeeper-ensemble/servers.ts";
 
 /** Returns the JSON Schema of cluster.yaml, for editors. */
 export async function clusterJsonSchema(): Promise<unknown> {

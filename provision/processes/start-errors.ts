@@ -1,8 +1,8 @@
 /** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
 
-import { exitCodes, type NetError, type Runtime, StormLabError, textOf } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
+import { lastWordsIn } from "../machine/last-output.ts";
 import { type LaunchedDaemon, portProblem } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Place, PortHolder } from "../site/place.ts";
@@ -52,18 +52,6 @@ export async function daemonEnded(runtime: Runtime, { id, outputFile, child }: L
     },
     exitCode: exitCodes.preflight,
   });
-}
-
-/** Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last three lines, and no hint. */
-export async function lastWordsIn(
-  { fs }: Runtime,
-  outputFile: string,
-): Promise<{ what: string; why: string | Text; hint: string | null }> {
-  const lines = ((await textOf(fs, outputFile).catch(() => null)) ?? "").trim().split("\n").slice(-3);
-  const [, what, why, hint] = /^\S+ (SL-.+)\n +\S+ +(.+)\n +\S+ +(.+)$/.exec(lines.join("\n")) ?? [];
-  if (what !== undefined && why !== undefined && hint !== undefined) return { what, why, hint };
-  const guess = { en: "its configuration, its ports or its data are wrong", zh: "它的配置、端口或数据有问题" };
-  return { what: lines.join(" · "), why: guess, hint: null };
 }
 
 function portBusy(

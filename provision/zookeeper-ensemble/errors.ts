@@ -1,0 +1,78 @@
+/** The errors of an ensemble that runs by itself, outside of a cluster. */
+import { exitCodes, type Runtime, StormLabError, shellWord } from "../../src/base/index.ts";
+import { lastWordsIn } from "../machine/last-output.ts";
+import { connectString, type EnsembleLayout, type Seat } from "./layout.ts";
+import type { ServerStatus } from "./servers.ts";
+
+export function requireSame(found: EnsembleLayout, wanted: EnsembleLayout): void {
+  const ports = (layout: EnsembleLayout) =>
+    JSON.stringify(layout.seats.map((seat) => [seat.clientPort, seat.quorumPort, seat.electionPort]));
+  if (ports(found) === ports(wanted)) return;
+  throw new StormLabError({
+    code: "SL-ZK-ENSEMBLE-EXISTS",
+    what: {
+      en: `${found.dir}/zk-cluster holds another ensemble: ${found.seats.length} servers, clients at ${connectString(found.seats)}`,
+      zh: `${found.dir}/zk-cluster 里是另一个集群：${found.seats.length} 台服务器，客户端地址 ${connectString(found.seats)}`,
+    },
+    why: {
+      en: "its servers, ports or both differ from what was asked for, and it may hold data",
+      zh: "它的服务器数或端口与要求的不同，而且里面可能有数据",
+    },
+    hint: {
+      en: `storm-lab zookeeper ensemble start --dir ${shellWord(found.dir)}   starts that one; or choose another folder with --dir`,
+      zh: `storm-lab zookeeper ensemble start --dir ${shellWord(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
+    },
+    exitCode: exitCodes.conflict,
+  });
+}
+
+export function noEnsemble(dir: string, id?: number): StormLabError {
+  const there = shellWord(dir);
+  return new StormLabError({
+    code: "SL-ZK-ENSEMBLE-NONE",
+    what:
+      id === undefined
+        ? { en: `there is no ensemble under ${dir}`, zh: `${dir} 下没有 ZooKeeper 集群` }
+        : { en: `the ensemble under ${dir} has no server ${id}`, zh: `${dir} 下的 ZooKeeper 集群没有服务器 ${id}` },
+    why: {
+      en: "its folder zk-cluster has no zoo.cfg for it",
+      zh: "那里的 zk-cluster 文件夹里没有对应的 zoo.cfg",
+    },
+    hint:
+      id === undefined
+        ? {
+            en: `storm-lab zookeeper ensemble --dir ${there}   makes one`,
+            zh: `storm-lab zookeeper ensemble --dir ${there}   会创建一个`,
+          }
+        : `storm-lab zookeeper ensemble status --dir ${there}`,
+    exitCode: exitCodes.noCluster,
+  });
+}
+
+export async function startFailed(runtime: Runtime, { id, outputFile }: Seat): Promise<StormLabError> {
+  const { what, why, hint } = await lastWordsIn(runtime, outputFile);
+  return new StormLabError({
+    code: "SL-ZK-ENSEMBLE-START",
+    what: { en: `server ${id} ended while it started: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
+    why,
+    hint: hint ?? { en: `read ${outputFile}`, zh: `查看 ${outputFile}` },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function noQuorum(states: readonly ServerStatus[], timeoutMs: number): StormLabError {
+  const roles = states.map(({ id, role }) => `server ${id} ${role}`).join(", ");
+  return new StormLabError({
+    code: "SL-ZK-ENSEMBLE-QUORUM",
+    what: {
+      en: `no majority of the ZooKeeper servers works after ${timeoutMs / 1000} s: ${roles}`,
+      zh: `${timeoutMs / 1000} 秒后仍没有多数服务器可用：${roles}`,
+    },
+    why: { en: "the servers run but do not agree on a leader", zh: "服务器在运行，但没有选出同一个 leader" },
+    hint: {
+      en: "tail zk-cluster/*/logs/zookeeper.out   in the ensemble's folder shows the logs",
+      zh: "tail zk-cluster/*/logs/zookeeper.out   在 ZooKeeper 集群的文件夹里运行，查看日志",
+    },
+    exitCode: exitCodes.deadline,
+  });
+}

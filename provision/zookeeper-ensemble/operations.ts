@@ -1,0 +1,151 @@
+/** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
+import { pause, type Runtime } from "../../src/base/index.ts";
+import { noEnsemble, noQuorum, requireSame, startFailed } from "./errors.ts";
+import type { EnsembleLayout, Seat } from "./layout.ts";
+import {
+  readEnsemble,
+  requireFreePorts,
+  runningPid,
+  type ServerStatus,
+  startSeat,
+  statusOf,
+  stopSeat,
+} from "./servers.ts";
+import { writeEnsemble } from "./tree.ts";
+
+const quorumPatienceMs = 60_000;
+const quorumPollMs = 100;
+/** How often the servers' roles are read in the foreground. */
+const frontPollMs = 500;
+
+export interface EnsembleOptions {
+  /** The command that starts storm-lab, for the scripts. */
+  readonly program: readonly string[];
+  /** True: the servers outlive this process, and the function returns once they serve. */
+  readonly background: boolean;
+  /** In the foreground, it stops the servers that were started here. */
+  readonly signal: AbortSignal;
+  /** Called when the files are there. `created` is false if they existed before. */
+  readonly onFiles: (created: boolean) => void;
+  /** Called when the servers serve. */
+  readonly onReady: (layout: EnsembleLayout, servers: readonly ServerStatus[]) => void;
+  /** Called in the foreground, for each server whose role has changed. */
+  readonly onRoleChange: (server: ServerStatus) => void;
+}
+
+/**
+ * Writes the files if they do not exist, and starts the servers that do not run. After a failure it stops these again. Throws
+ * SL-ZK-ENSEMBLE-EXISTS, SL-ZK-ENSEMBLE-START and SL-ZK-ENSEMBLE-QUORUM.
+ */
+export async function launchEnsemble(
+  runtime: Runtime,
+  wanted: EnsembleLayout,
+  options: EnsembleOptions,
+): Promise<void> {
+  const found = await readEnsemble(runtime, wanted.dir);
+  if (found !== null) requireSame(found, wanted);
+  const layout = found ?? wanted;
+  const idle = await stoppedSeats(runtime, layout.seats);
+  await requireFreePorts(runtime, idle);
+  if (found === null) await writeEnsemble(runtime, layout, options.program);
+  options.onFiles(found === null);
+  for (const server of idle) await startSeat(runtime, server, options.background);
+  try {
+    await awaitQuorum(runtime, layout, layout.seats, options.signal);
+    const states = await ensembleStatus(runtime, layout);
+    options.onReady(layout, states);
+    if (!options.background) await watchRoles(runtime, layout, idle, states, options);
+  } catch (error) {
+    for (const server of idle) await stopSeat(runtime, server);
+    throw error;
+  }
+}
+
+/** An existing ensemble, and the servers of it that an operation is for. */
+export interface ServerSelection {
+  readonly layout: EnsembleLayout;
+  readonly servers: readonly Seat[];
+}
+
+/** `dir` is absolute. Without an `id`, all servers are selected. Throws SL-ZK-ENSEMBLE-NONE. */
+export async function selectServers(runtime: Runtime, dir: string, id?: number): Promise<ServerSelection> {
+  const layout = await readEnsemble(runtime, dir);
+  if (layout === null) throw noEnsemble(dir);
+  const servers = layout.seats.filter((server) => id === undefined || server.id === id);
+  if (servers.length === 0) throw noEnsemble(dir, id);
+  return { layout, servers };
+}
+
+/** Starts the servers in the background, unless they run. Throws SL-ZK-ENSEMBLE-START and SL-ZK-ENSEMBLE-QUORUM. */
+export async function startServers(
+  runtime: Runtime,
+  { layout, servers }: ServerSelection,
+  signal: AbortSignal,
+): Promise<void> {
+  const idle = await stoppedSeats(runtime, servers);
+  await requireFreePorts(runtime, idle);
+  for (const server of idle) await startSeat(runtime, server, true);
+  await awaitQuorum(runtime, layout, servers, signal);
+}
+
+/** Stops the servers at the same time. */
+export async function stopServers(
+  runtime: Runtime,
+  { servers }: ServerSelection,
+  onStopped: (id: number, wasRunning: boolean) => void,
+): Promise<void> {
+  await Promise.all(servers.map(async (server) => onStopped(server.id, await stopSeat(runtime, server))));
+}
+
+/** Returns the role of each server, in the order of their ids. */
+export function ensembleStatus(runtime: Runtime, { seats }: EnsembleLayout): Promise<ServerStatus[]> {
+  return Promise.all(seats.map((seat) => statusOf(runtime, seat)));
+}
+
+/** Resolves when a majority of the ensemble serves, and every one of `seats` either belongs to it or is still starting. */
+async function awaitQuorum(
+  runtime: Runtime,
+  layout: EnsembleLayout,
+  seats: readonly Seat[],
+  signal: AbortSignal,
+): Promise<void> {
+  const deadlineMs = runtime.clock.monotonicMs() + quorumPatienceMs;
+  for (;;) {
+    const states = await ensembleStatus(runtime, layout);
+    const ended = seats.find((seat) => states.some(({ id, role }) => role === "stopped" && seat.id === id));
+    if (ended !== undefined) throw await startFailed(runtime, ended);
+    const running = states.filter(({ role }) => role !== "stopped").length;
+    const serving = states.filter(({ role }) => role !== "stopped" && role !== "looking");
+    const leads = serving.some(({ role }) => role === "leader" || role === "standalone");
+    if (leads && serving.length === running) return;
+    // Less than a majority runs, so waiting cannot help. The user must start the other servers.
+    if (running <= layout.seats.length / 2) return;
+    if (signal.aborted) return;
+    if (runtime.clock.monotonicMs() > deadlineMs) throw noQuorum(states, quorumPatienceMs);
+    await pause(runtime.timers, quorumPollMs);
+  }
+}
+
+/** Reports every change of a role until the signal aborts, or until the last server has ended. */
+async function watchRoles(
+  runtime: Runtime,
+  layout: EnsembleLayout,
+  started: readonly Seat[],
+  initial: readonly ServerStatus[],
+  { signal, onRoleChange }: EnsembleOptions,
+): Promise<void> {
+  let before = initial;
+  while (!signal.aborted) {
+    await pause(runtime.timers, frontPollMs, signal);
+    const now = await ensembleStatus(runtime, layout);
+    for (const [index, server] of now.entries()) if (server.role !== before[index]?.role) onRoleChange(server);
+    before = now;
+    if (now.every(({ role }) => role === "stopped")) return;
+  }
+  await Promise.all(started.map((server) => stopSeat(runtime, server)));
+}
+
+async function stoppedSeats(runtime: Runtime, seats: readonly Seat[]): Promise<Seat[]> {
+  const pids = await Promise.all(seats.map((seat) => runningPid(runtime, seat)));
+  return seats.filter((_, index) => pids[index] === null);
+}
