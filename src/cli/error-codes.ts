@@ -118,14 +118,6 @@ export const cliErrorCodes: ErrorCodes = {
       hint: "改正程序，或在类名后面写上它需要的参数。",
     },
   },
-  "SL-PLOT-NOTHING": {
-    meaning: "The ui daemon has no curves of this topology. It keeps them for an hour, in its memory.",
-    hint: "Check the name with `storm-lab list`. A new topology needs some seconds until its workers report numbers.",
-    zh: {
-      meaning: "UI 守护进程没有这个 topology 的曲线。它只在内存里保留一小时。",
-      hint: "用 storm-lab list 核对名字。新的 topology 要过几秒，worker 才会报告数字。",
-    },
-  },
   "SL-PROMETHEUS-MISSING": {
     meaning: "cluster.yaml asks for a Prometheus server, but Prometheus is not installed on this machine.",
     hint: "Install it, or write `prometheus: file` in cluster.yaml.",

@@ -19,6 +19,7 @@ import { localErrorCodes } from "../local/error-codes.ts";
 import { childErrorCodes } from "../multilang/child/error-codes.ts";
 import { multilangErrorCodes } from "../multilang/error-codes.ts";
 import { nimbusErrorCodes } from "../nimbus/error-codes.ts";
+import { plotErrorCodes } from "../plot/error-codes.ts";
 import { rpcErrorCodes } from "../rpc/error-codes.ts";
 import { scheduleErrorCodes } from "../schedule/error-codes.ts";
 import { simulateErrorCodes } from "../simulate/error-codes.ts";
@@ -72,6 +73,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     bundleErrorCodes,
     labErrorCodes,
     classErrorCodes,
+    plotErrorCodes,
   ]
     .flatMap((codes) => Object.entries(codes))
     .sort(([a], [b]) => (a < b ? -1 : 1)),

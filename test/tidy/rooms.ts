@@ -151,6 +151,7 @@ export const rooms: readonly Room[] = [
     mayImport: ["base", "conf", "language", "client", "provision", "engine", "class"],
     doors: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
+  { path: "src/plot", mayImport: ["base", "language", "client", "tui"], doors: ["index.ts"] },
   { path: "provision/bundle", mayImport: ["base", "language", "provision"], doors: ["index.ts"] },
   { path: "provision", mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc"], doors: ["index.ts"] },
   {
@@ -191,6 +192,7 @@ export const rooms: readonly Room[] = [
       "doctor",
       "language",
       "tui",
+      "plot",
       "engine",
       "class",
       "checker",

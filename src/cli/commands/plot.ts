@@ -35,5 +35,5 @@ export const plotCommand: CommandSpec = {
     },
     clusterOption,
   ],
-  run: async (context, input) => (await import("./plot/plot-run.ts")).runPlot(context, input),
+  run: async (context, input) => (await import("./plot-run.ts")).runPlot(context, input),
 };

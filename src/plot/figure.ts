@@ -1,6 +1,6 @@
 /** Puts the charts of a topology on one sheet, and writes that as SVG. This code is pure. */
-import { markupText, visibleText } from "../../../base/index.ts";
-import type { UiCurves } from "../../../client/index.ts";
+import { markupText, visibleText } from "../base/index.ts";
+import type { UiCurves } from "../client/index.ts";
 import {
   type ChartPoint,
   type ChartShape,
@@ -10,8 +10,8 @@ import {
   clockText,
   legendOf,
   svgElement,
-} from "../../../client/ui-picture.ts";
-import { type Language, speaker, widthOf } from "../../../language/index.ts";
+} from "../client/ui-picture.ts";
+import { type Language, speaker, widthOf } from "../language/index.ts";
 
 export interface Figure {
   readonly width: number;

@@ -1,7 +1,7 @@
 /** Draws a figure as PNG. Source of the format: the PNG specification of the W3C, third edition. */
 import { crc32, deflateSync } from "node:zlib";
-import type { ChartPoint, ChartShape } from "../../../client/ui-picture.ts";
-import { type BitmapFont, terminusFont } from "../../../tui/dashboard/index.ts";
+import type { ChartPoint, ChartShape } from "../client/ui-picture.ts";
+import { type BitmapFont, terminusFont } from "../tui/dashboard/index.ts";
 import { type Figure, ink, madeBy } from "./figure.ts";
 
 /** Tells how much of a pixel a shape covers, from 0 to 1. */
