@@ -26,4 +26,20 @@ export const classErrorCodes: ErrorCodes = {
       hint: "storm-lab class join WORD --name ANOTHER",
     },
   },
+  "SL-CLASS-NONE": {
+    meaning: "The command needs a class, but this machine neither serves one nor has joined one.",
+    hint: "Teachers: storm-lab class serve. Students: storm-lab class join WORD.",
+    zh: {
+      meaning: "这条命令需要一个课堂，但本机既没有开放课堂，也没有加入课堂。",
+      hint: "老师：storm-lab class serve。学生：storm-lab class join WORD。",
+    },
+  },
+  "SL-CLASS-PORT": {
+    meaning: "class serve cannot listen on the port that the students connect to.",
+    hint: "End the other class serve or program, or give --port; students then join again with the new word.",
+    zh: {
+      meaning: "class serve 无法在学生连接的端口上监听。",
+      hint: "结束另一个 class serve 或占用端口的程序，或用 --port 换一个端口，学生再用新口令加入。",
+    },
+  },
 };

@@ -14,5 +14,7 @@ export { joinWord, meetingOf, usualPort } from "./join-word.ts";
 export { ClassMember, type MemberPlace } from "./member.ts";
 export { messageBytes } from "./messages.ts";
 export { type ClassFault, classFaults, type Note, noteLength, type ToldNote } from "./note.ts";
+export { openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
+export { forgetClasses, serveClass } from "./server.ts";
 export { type Student, studentAlone } from "./student.ts";
 export { classTable, resultsTable } from "./table.ts";

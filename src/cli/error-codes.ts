@@ -30,22 +30,6 @@ export const cliErrorCodes: ErrorCodes = {
     hint: "Answer with y, or give --yes; --keep-data keeps the data.",
     zh: { meaning: "这条命令会删除数据，而你还没有确认。", hint: "回答 y，或加上 --yes；--keep-data 会保留数据。" },
   },
-  "SL-CLASS-NONE": {
-    meaning: "The command needs a class, but this machine neither serves one nor has joined one.",
-    hint: "Teachers: storm-lab class serve. Students: storm-lab class join WORD.",
-    zh: {
-      meaning: "这条命令需要一个课堂，但本机既没有开放课堂，也没有加入课堂。",
-      hint: "老师：storm-lab class serve。学生：storm-lab class join WORD。",
-    },
-  },
-  "SL-CLASS-PORT": {
-    meaning: "class serve cannot listen on the port that the students connect to.",
-    hint: "End the other class serve or program, or give --port; students then join again with the new word.",
-    zh: {
-      meaning: "class serve 无法在学生连接的端口上监听。",
-      hint: "结束另一个 class serve 或占用端口的程序，或用 --port 换一个端口，学生再用新口令加入。",
-    },
-  },
   "SL-CLUSTER-EXISTS": {
     meaning: "Another cluster already has the name that you gave to init.",
     hint: "Choose another --name. `storm-lab clusters` lists the names that are taken.",

@@ -205,7 +205,7 @@ export const rooms: readonly Room[] = [
     mayImport: ["base", "language", "conf", "client", "provision"],
     doors: ["index.ts"],
   },
-  { path: "labs/class", mayImport: ["base", "engine"], doors: ["index.ts"] },
+  { path: "labs/class", mayImport: ["base", "language", "engine"], doors: ["index.ts"] },
   { path: "labs/checker", mayImport: ["base", "language", "engine"], doors: ["index.ts"] },
   {
     path: "labs",

@@ -1,0 +1,55 @@
+/** Opens the class that this machine serves or has joined, and reads the labs for its board. */
+import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
+import type { Language, Text } from "../../src/language/index.ts";
+import { type Lab, readLabTexts } from "../engine/index.ts";
+import type { BoardLab } from "./board.ts";
+import { ClassBook } from "./class-book.ts";
+import { ClassMember, type MemberPlace } from "./member.ts";
+
+/** Throws SL-CLASS-NONE. */
+export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassBook> {
+  const book = await ClassBook.open(runtime, folder);
+  if (book !== null) return book;
+  throw noClass({ en: "no class was served on this machine", zh: "本机没有开放过课堂" }, "storm-lab class serve");
+}
+
+/** Throws SL-CLASS-NONE. */
+export async function openJoinedClass(files: MemberPlace): Promise<ClassMember> {
+  const member = await ClassMember.openLast(files);
+  if (member !== null) return member;
+  throw noClass(
+    { en: "you are in no class", zh: "你没有加入课堂" },
+    {
+      en: "join with the word on the teacher's screen: storm-lab class join WORD",
+      zh: "用老师屏幕上的口令加入：storm-lab class join 口令",
+    },
+  );
+}
+
+/** `root` is the package's folder `labs/`. */
+export function readBoardLabs(
+  runtime: Runtime,
+  root: string,
+  labs: readonly Lab[],
+  language: Language,
+): Promise<BoardLab[]> {
+  return Promise.all(
+    labs.map(async (lab) => {
+      const text = (await readLabTexts(runtime, root, lab))[language];
+      const steps = lab.steps.map(({ id, promises = {} }) => ({
+        id,
+        title: text.steps.get(id)?.title ?? id,
+        promises: new Map(Object.entries(promises).map(([name, words]) => [name, words[language]])),
+      }));
+      return { id: lab.id, number: lab.number, title: text.title, steps };
+    }),
+  );
+}
+
+function noClass(what: Text, hint: string | Text): StormLabError {
+  const why = {
+    en: "the teacher's machine serves a class, the students' machines join it",
+    zh: "老师的电脑开放课堂，学生的电脑加入课堂",
+  };
+  return new StormLabError({ code: "SL-CLASS-NONE", what, why, hint, exitCode: exitCodes.noCluster });
+}
