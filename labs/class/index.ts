@@ -1,5 +1,4 @@
 /** Lets students share their progress in the labs with their class, and shows the teacher a board of it. */
-export { type AnswerOptions, answersOf } from "./answers.ts";
 export {
   type Board,
   type BoardLab,
@@ -10,9 +9,8 @@ export {
   type StepState,
 } from "./board.ts";
 export { ClassBook, type NewNote } from "./class-book.ts";
-export { joinWord, meetingOf, usualPort } from "./join-word.ts";
+export { joinWord, meetingOf } from "./join-word.ts";
 export { ClassMember, type MemberPlace } from "./member.ts";
-export { messageBytes } from "./messages.ts";
 export { type ClassFault, classFaults, type Note, noteLength, type ToldNote } from "./note.ts";
 export { openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
 export { forgetClasses, serveClass } from "./server.ts";

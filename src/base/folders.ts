@@ -32,7 +32,7 @@ export interface TemporaryFolder extends AsyncDisposable {
   readonly path: string;
 }
 
-/** Creates an empty folder in the temporary directory. Its name is `prefix` and 16 random digits. */
+/** Creates an empty folder in the temporary directory. The name is `prefix` and 16 random digits. */
 export async function createTemporaryFolder(
   { fs, random }: Pick<Runtime, "fs" | "random">,
   prefix: string,

@@ -18,7 +18,7 @@ export {
   StormLabError,
 } from "./errors.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
-export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } from "./folders.ts";
+export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
 export { FrameCutter } from "./frame-cutter.ts";
 export { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 export type { LogLine, LogSink } from "./log.ts";

@@ -10,7 +10,7 @@ export type {
   ZooKeeperOperations,
   ZooKeeperSession,
 } from "./client/client.ts";
-export { type Host, hostText, parseConnectString } from "./client/connect-string.ts";
+export { hostText, parseConnectString } from "./client/connect-string.ts";
 export { Connection } from "./client/connection.ts";
 export { askEachServer, askFourLetterWord } from "./client/four-letter-word.ts";
 export { ownSessionAdapter } from "./client/own-session.ts";

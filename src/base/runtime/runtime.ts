@@ -196,10 +196,7 @@ export interface FileSystem {
    */
   open(path: string, mode: OpenMode): Promise<FileHandle>;
   readFile(path: string): Promise<Uint8Array>;
-  /**
-   * Not atomic and not synced: see `replaceFile` of base for that. `mode` gives the permission bits of a new file, such as 0o755, before
-   * the umask. It is ignored where files have none.
-   */
+  /** Not atomic and not synced: see `replaceFile` of base for that. `mode`: the permission bits of a new file, before the umask. */
   writeFile(path: string, bytes: Uint8Array, mode?: number): Promise<void>;
   rename(from: string, to: string): Promise<void>;
   /** Makes a symbolic link at `path`. A relative `target` counts from the link's folder, and need not exist. Rejects with `EEXIST`. */

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { answersOf, ClassBook, messageBytes } from "../../../labs/class/index.ts";
+import { answersOf } from "../../../labs/class/answers.ts";
+import { ClassBook } from "../../../labs/class/index.ts";
+import { messageBytes } from "../../../labs/class/messages.ts";
 import { type Program, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { seeds } from "../../kit/index.ts";
 import { deedsOf, studentProgram } from "./lab-walk.ts";

@@ -4,7 +4,8 @@
  */
 import type { Runtime } from "../../../src/base/index.ts";
 import { type ClientRequest, createMode, errorCode, type Stat } from "../../../src/wire/zookeeper/index.ts";
-import { Connection, type Host } from "../../../src/zookeeper/index.ts";
+import type { Host } from "../../../src/zookeeper/client/connect-string.ts";
+import { Connection } from "../../../src/zookeeper/index.ts";
 import { type History, hex } from "./history.ts";
 
 export interface ClientOptions {

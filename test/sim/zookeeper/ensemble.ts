@@ -1,6 +1,6 @@
 /** An ensemble in the simulated world. The servers are on the hosts zk1, zk2, …, and can be killed, lose power and come back. */
 import type { LogLine, Runtime, SimulatedProcess, SimulatedWorld } from "../../../src/base/index.ts";
-import type { Host } from "../../../src/zookeeper/index.ts";
+import type { Host } from "../../../src/zookeeper/client/connect-string.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import { FileDatabase } from "../../../src/zookeeper/server/disk/file-database.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { studentsMax } from "../../../labs/class/answers.ts";
-import { answersOf, ClassBook } from "../../../labs/class/index.ts";
+import { answersOf, studentsMax } from "../../../labs/class/answers.ts";
+import { ClassBook } from "../../../labs/class/index.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 

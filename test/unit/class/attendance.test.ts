@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { answersOf, ClassBook } from "../../../labs/class/index.ts";
+import { answersOf } from "../../../labs/class/answers.ts";
+import { ClassBook } from "../../../labs/class/index.ts";
 import { pause, SimulatedWorld } from "../../../src/base/index.ts";
 
 it("a class marks a machine that falls silent, until its own student is heard again", async () => {

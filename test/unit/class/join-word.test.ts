@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { joinWord, meetingOf, usualPort } from "../../../labs/class/index.ts";
+import { joinWord, meetingOf } from "../../../labs/class/index.ts";
+import { usualPort } from "../../../labs/class/join-word.ts";
 
 const byte = fc.integer({ min: 0, max: 255 });
 const port = fc.oneof(fc.constant(usualPort), fc.integer({ min: 1, max: 65_535 }));

@@ -14,7 +14,7 @@ import { ComponentProcess, type ErrorWords, Parent } from "../../../multilang/ch
 import { ShellBolt, ShellSpout } from "../../../multilang/index.ts";
 import type { AnyComponent } from "../../../topology/index.ts";
 import type { Handshake } from "../../../wire/multilang/index.ts";
-import { componentError, ResultsFile, reportedError, workerReport } from "../../../worker/index.ts";
+import { componentError, publishComponentResults, reportedError } from "../../../worker/index.ts";
 import { catchPrints } from "../../author-output.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
@@ -52,7 +52,7 @@ export async function runComponent(context: CommandContext, { file, id, args }: 
     const { component, inAuthorsWords, ...places } = loaded;
     const words = errorWords(inAuthorsWords);
     author.run = new ComponentProcess({ runtime, parent, handshake, component, places, words });
-    await using _results = await tellResults(runtime, handshake, author.run);
+    await using _results = await publishComponentResults(runtime, handshake, author.run, process.ppid);
     const error = await author.run.run(Promise.race([parent.ended, interruption(context.interrupted)]));
     if (error === null) return exitCodes.done;
     context.stderr.write(inAuthorsWords(renderError(error, context.globals, context.stderr)));
@@ -64,37 +64,6 @@ export async function runComponent(context: CommandContext, { file, id, args }: 
   } finally {
     author.release();
   }
-}
-
-const resultsMs = 1000;
-
-/**
- * Writes the results next to the worker's log, where `lab` and others look for them. The worker's pid directory shows the way. On Apache's
- * own machines there is no such folder, and nothing is written.
- */
-async function tellResults(
-  runtime: Runtime,
-  { context, pidDir }: Handshake,
-  child: ComponentProcess,
-): Promise<AsyncDisposable> {
-  const artifacts = await runtime.fs.realPath(`${pidDir}/../artifacts`);
-  if (artifacts === null) return { [Symbol.asyncDispose]: async () => {} };
-  const progress = { quiet: false, sent: 0, received: 0 };
-  const source = {
-    progress,
-    metrics: () => child.metrics(),
-    report: () => workerReport(child.results(), child.metrics()),
-  };
-  const file = new ResultsFile(runtime, `${artifacts}/results-${context.taskid}.json`, process.ppid, source);
-  let written = Promise.resolve();
-  const write = () => (written = written.then(() => file.write()));
-  const timer = runtime.timers.every(resultsMs, () => void write());
-  return {
-    [Symbol.asyncDispose]: () => {
-      timer.cancel();
-      return write();
-    },
-  };
 }
 
 class NotLoaded {
