@@ -1,7 +1,7 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
 import { exitCodes, nearestWord, StormLabError, writeJson } from "../../base/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
-import { confOptions, readConf } from "./storm-conf.ts";
+import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
 export const localConfValueCommand: CommandSpec = {
   name: "localconfvalue",
@@ -13,7 +13,12 @@ export const localConfValueCommand: CommandSpec = {
   options: confOptions,
   run: async (context, input) => {
     const { knownKeys } = await import("../../conf/index.ts");
-    const conf = await readConf(context, context.openRuntime({ name: "localconfvalue" }), input, "client");
+    const conf = await readConf(
+      context,
+      context.openRuntime({ name: "localconfvalue" }),
+      parseConfSource(input),
+      "client",
+    );
     const key = String(input.args.key);
     if (!Object.hasOwn(conf.values, key)) {
       throw unknownKey(key, Object.keys(knownKeys), "localconfvalue", {

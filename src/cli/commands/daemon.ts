@@ -3,7 +3,7 @@ import { interruption, type Runtime } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { withPidFile } from "./pid-file.ts";
-import { readConf } from "./storm-conf.ts";
+import { parseConfSource, readConf } from "./storm-conf.ts";
 import { answer, commandSay } from "./texts.ts";
 
 interface RunningDaemon {
@@ -22,11 +22,21 @@ export async function runDaemon(
   input: CommandInput,
   name: string,
   start: (runtime: Runtime, conf: StormConf) => Promise<RunningDaemon>,
+  /** Each is `key=value`. They override storm.yaml, and the user's `-c` overrides them. */
+  presets: readonly string[] = [],
 ): Promise<void> {
   const runtime = context.openRuntime({ name, keepsFilesPrivate: true });
   const role = input.options.standalone === true ? "standalone" : "daemon";
   return withPidFile(runtime, input, async () => {
-    const conf = await readConf(context, runtime, input, role, besideApache.has(name) ? `${name}.` : "");
+    const source = parseConfSource(input);
+    const overrides = [...presets, ...(source.overrides ?? [])];
+    const conf = await readConf(
+      context,
+      runtime,
+      { ...source, overrides },
+      role,
+      besideApache.has(name) ? `${name}.` : "",
+    );
     const running = await start(runtime, conf);
     const data = { daemon: name, pid: runtime.processes.pid, ...running.ports };
     answer(context, data, `${commandSay(context)("daemonRuns", { name })}\n`);

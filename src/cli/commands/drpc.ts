@@ -1,5 +1,5 @@
 /** `storm-lab drpc` runs the daemon in the foreground until Ctrl-C. */
-import type { CommandInput, CommandSpec } from "../command.ts";
+import type { CommandSpec } from "../command.ts";
 import { runDaemon } from "./daemon.ts";
 import { drpcBenchCommand } from "./drpc-bench.ts";
 import { drpcCallCommand } from "./drpc-call.ts";
@@ -36,11 +36,8 @@ export const drpcCommand: CommandSpec = {
   subcommands: [drpcCallCommand, drpcBenchCommand],
   run: async (context, input) => {
     const { startDRPC } = await import("../../drpc/index.ts");
-    const isAlone = input.options.standalone === true;
-    const { conf = [] } = input.options;
-    const options = isAlone ? { ...input.options, conf: [hereOnly, ...(conf as readonly string[])] } : input.options;
-    const read: CommandInput = { ...input, options };
-    return runDaemon(context, read, "drpc", (runtime, stormConf) => startDRPC({ runtime, conf: stormConf }));
+    const presets = input.options.standalone === true ? [hereOnly] : [];
+    return runDaemon(context, input, "drpc", (runtime, conf) => startDRPC({ runtime, conf }), presets);
   },
 };
 

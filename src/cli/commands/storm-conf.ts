@@ -43,6 +43,27 @@ export const clientOptions: readonly OptionSpec[] = [...confOptions, clusterOpti
 /** The options of commands that only need a cluster's place. */
 export const placeOptions: readonly OptionSpec[] = [fileOption, clusterOption];
 
+/** Where a configuration comes from. */
+export interface ConfSource {
+  /** The storm.yaml that the user has named. */
+  readonly file?: string | undefined;
+  /** The cluster that the user has named. STORM_LAB_CLUSTER counts if there is none. */
+  readonly cluster?: string | undefined;
+  /** Each is `key=value`, and overrides the file. */
+  readonly overrides?: readonly string[];
+  /** True: no cluster is looked for. */
+  readonly dryRun?: boolean;
+}
+
+export function parseConfSource({ options: { config, cluster, conf = [], dryRun } }: CommandInput): ConfSource {
+  return {
+    file: config === undefined ? undefined : String(config),
+    cluster: cluster === undefined ? undefined : String(cluster),
+    overrides: conf as readonly string[],
+    dryRun: dryRun === true,
+  };
+}
+
 /** A `standalone` command reads only a file that the user names. */
 type Reader = "daemon" | "client" | "standalone";
 
@@ -53,11 +74,11 @@ type Reader = "daemon" | "client" | "standalone";
 export async function readConf(
   context: CommandContext,
   runtime: Runtime,
-  input: CommandInput,
+  source: ConfSource,
   role: Reader,
   family = "",
 ): Promise<StormConf> {
-  const read = await readConfFile(context, runtime, input, role);
+  const read = await readConfFile(context, runtime, source, role);
   if (role !== "client") tellOwnEngine(context, read, family);
   return read.conf;
 }
@@ -89,9 +110,14 @@ export interface ClientSeat {
 }
 
 /** Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs. */
-export async function openClient(context: CommandContext, input: CommandInput, name: string): Promise<ClientSeat> {
+export function openClient(context: CommandContext, input: CommandInput, name: string): Promise<ClientSeat> {
+  return openClientFrom(context, parseConfSource(input), name);
+}
+
+/** Like `openClient`, for callers whose own command line does not name the cluster. */
+export async function openClientFrom(context: CommandContext, source: ConfSource, name: string): Promise<ClientSeat> {
   const runtime = context.openRuntime({ name, level: "error" });
-  const { conf, file, ...ifOwn } = await readConfFile(context, runtime, input, "client");
+  const { conf, file, ...ifOwn } = await readConfFile(context, runtime, source, "client");
   const own = file === null ? null : clusterOf(file);
   const cluster = own ?? conf.texts("nimbus.seeds").join(", ");
   const seat = { runtime, isBehindJump: false, conf, file, ifOwn, cluster };
@@ -117,19 +143,18 @@ function clusterFileOf(cluster: string): string {
 async function readConfFile(
   context: CommandContext,
   runtime: Runtime,
-  input: CommandInput,
+  source: ConfSource,
   role: Reader,
 ): Promise<ReadConf> {
   const { readStormConf } = await import("../../conf/index.ts");
-  const { config, conf = [] } = input.options;
-  const found = role === "client" ? await clientFile(context, runtime, input) : null;
+  const { file: config, overrides: conf = [] } = source;
+  const found = role === "client" ? await clientFile(context, runtime, source) : null;
   // Where nothing names a cluster, there is probably none, and the person need not wait for one.
-  const isGuess =
-    role === "client" && found === null && config === undefined && (conf as readonly string[]).length === 0;
+  const isGuess = role === "client" && found === null && config === undefined && conf.length === 0;
   const read = await readStormConf(runtime, {
-    file: config === undefined ? found : resolve(String(config)),
+    file: config === undefined ? found : resolve(config),
     candidates: role === "daemon" ? daemonFiles(process.env) : [],
-    overrides: isGuess ? ["storm.nimbus.retry.times=0"] : (conf as readonly string[]),
+    overrides: isGuess ? ["storm.nimbus.retry.times=0"] : conf,
   });
   for (const warning of read.warnings) warn(context, warning);
   return read;
@@ -144,23 +169,22 @@ function daemonFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): strin
  * cluster that every command means. Null means that the options say where the cluster is, or nothing does; then Storm's defaults count.
  * Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
-async function clientFile(context: CommandContext, runtime: Runtime, input: CommandInput): Promise<string | null> {
-  const { config, conf = [], dryRun, cluster } = input.options;
-  if (config !== undefined && cluster !== undefined) throw bothPlaces(String(cluster), String(config));
+async function clientFile(context: CommandContext, runtime: Runtime, source: ConfSource): Promise<string | null> {
+  const { file: config, overrides: conf = [], dryRun, cluster } = source;
+  if (config !== undefined && cluster !== undefined) throw bothPlaces(cluster, config);
   // A dry run needs no cluster.
   if (config !== undefined || dryRun === true) return null;
-  const named = namedCluster(input);
+  const named = namedCluster({ options: { cluster } });
   const storms = [...daemonFiles(process.env), resolve(homedir(), ".storm", "storm.yaml")].find(existsSync);
   if (named === null && storms !== undefined) return storms;
   const clusters = join(clusterHome(), "clusters");
   const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];
   const [only, ...others] = names.map(yamlOf).filter(existsSync);
   if (only !== undefined && others.length === 0) return only;
-  if (named === null && (only === undefined || (conf as readonly string[]).some((word) => placeKeys.test(word))))
-    return null;
+  if (named === null && (only === undefined || conf.some((word) => placeKeys.test(word)))) return null;
   const { requireCluster } = await import("../../../provision/index.ts");
   const place = placeOf(context, runtime);
-  const name = await meantCluster(place, input);
+  const name = await meantCluster(place, { options: { cluster } });
   await requireCluster(place, name);
   return yamlOf(name);
 }

@@ -7,7 +7,7 @@ import { apacheOption, becomeApache } from "./apache-daemon.ts";
 import { clusterHome } from "./cluster/place.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
-import { confOptions, readConf } from "./storm-conf.ts";
+import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 import { answer, commandSay } from "./texts.ts";
 
 export const supervisorCommand: CommandSpec = {
@@ -54,7 +54,7 @@ export const killWorkersCommand: CommandSpec = {
   run: async (context, input) => {
     const { killWorkers, supervisorSettings } = await import("../../supervisor/index.ts");
     const runtime = context.openRuntime({ name: "kill_workers", level: "error" });
-    const conf = await readConf(context, runtime, input, "daemon");
+    const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
     const ports = await killWorkers(runtime, supervisorSettings(conf, hostname()));
     const say = commandSay(context);
     const told = ports.length === 0 ? say("noWorkersRan") : say("endedWorkers", { ports: ports.join(", ") });
@@ -78,7 +78,7 @@ export const nodeHealthCheckCommand: CommandSpec = {
 async function healthCheck(context: CommandContext, input: CommandInput): Promise<number> {
   const { checkHealth, supervisorSettings } = await import("../../supervisor/index.ts");
   const runtime = context.openRuntime({ name: "node-health-check", level: "error" });
-  const conf = await readConf(context, runtime, input, "daemon");
+  const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
   const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = supervisorSettings(conf, hostname());
   const faults = await checkHealth(runtime, { directory, timeoutMs });
   const lines = faults.map(({ script, why }) => `${script}: ${why}\n`).join("");

@@ -5,7 +5,7 @@ import { catchPrints } from "../author-output.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { wholeNumber } from "./option-values.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
-import { confOptions, readConf } from "./storm-conf.ts";
+import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
 export const workerCommand: CommandSpec = {
   name: "worker",
@@ -44,7 +44,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const name = `worker-${port}`;
   // The log itself filters by level, since levels can change while the worker runs.
   const runtime = context.openRuntime({ name, links: zeromqLinks(), level: "trace", sink: log.sink });
-  const conf = await readConf(context, runtime, input, "daemon");
+  const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
   const artifacts = `${conf.text("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
   const release = catchPrints(process, (_stream, line) => log.printed(line));

@@ -42,16 +42,15 @@ function processWords(cluster: string | null): readonly string[] {
 async function topologyNames(words: readonly string[], context: CommandContext): Promise<readonly string[]> {
   const cluster = clusterOf(words);
   if (cluster === null && !words.includes("--config")) return [];
-  const [{ NimbusClient }, { openClient }] = await Promise.all([
+  const [{ NimbusClient }, { openClientFrom }] = await Promise.all([
     import("../../client/index.ts"),
     import("../commands/storm-conf.ts"),
   ]);
-  const config = valueBehind("--config", words);
-  const options = { ...(cluster === null ? {} : { cluster }), ...(config === undefined ? {} : { config }) };
+  const source = { cluster: cluster ?? undefined, file: valueBehind("--config", words) };
   const signal = AbortSignal.timeout(nimbusTimeoutMs);
   const silent = { ...context, stderr: { ...context.stderr, write: () => {} }, interrupted: signal };
   try {
-    const { runtime, conf } = await openClient(silent, { args: {}, options, rest: [] }, "complete");
+    const { runtime, conf } = await openClientFrom(silent, source, "complete");
     await using client = new NimbusClient({ runtime, conf, signal });
     return (await client.calls.getTopologySummaries()).map(({ name }) => name);
   } catch {
