@@ -54,12 +54,11 @@ export {
 export { type Footprint, footprint } from "./cluster/memory.ts";
 export { openPortLines, portRanges } from "./cluster/open-ports.ts";
 export { clusterFileContent, parseClusterFile, readClusterFile } from "./cluster/read-cluster-file.ts";
-export { ownRootOf } from "./cluster/storm-yaml.ts";
+export { getTraits } from "./cluster/target-traits.ts";
 export { clusterFileText } from "./cluster/template.ts";
 export { chooseDefaultHome } from "./hosts/default-home.ts";
 export { couldMake, type MissingNames, missingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, sshEntryOf } from "./hosts/host-pool.ts";
-export { examineNodes } from "./hosts/host-site.ts";
 export { type HostFacts, type HostLook, hostFacts, lookAtHosts } from "./hosts/preflight/host-facts.ts";
 export { processorOf, requireProgram } from "./hosts/program.ts";
 export { serveNode } from "./hosts/serve-node.ts";
@@ -68,9 +67,22 @@ export { portProblem } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
 export { pathWithStormLab } from "./machine/own-command.ts";
 export { runTool } from "./machine/tool.ts";
-export { adoptCluster } from "./operations/adopt.ts";
+export { adoptFromFile } from "./operations/adopt-from-file.ts";
 export { busyPort } from "./operations/busy-ports.ts";
+export {
+  type ClusterRequest,
+  ensureUp,
+  reload,
+  type ScaleChange,
+  scale,
+  up,
+  upgrade,
+  useDefaultScheduler,
+} from "./operations/change-cluster.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
+export { fileAt, fileToChange, runningFile } from "./operations/cluster-file.ts";
+export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
+export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { freePortBlock } from "./operations/free-ports.ts";
 export { withClusterLock } from "./operations/lock.ts";
@@ -86,12 +98,12 @@ export {
   newestError,
 } from "./operations/status.ts";
 export { layOut, prepareChange, prepareUp } from "./operations/up.ts";
-export { endingsOf, type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
+export { type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
 export { askAnyNimbus } from "./processes/ask-nimbus.ts";
 export { networkFaults } from "./processes/fault-file.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { removeStalePidFile, stalePidFiles } from "./processes/stale-pid-files.ts";
-export { lastWordsIn, requireNewPorts } from "./processes/start-errors.ts";
+export { lastWordsIn } from "./processes/start-errors.ts";
 export type { Ended, Host, Hosts, PersonsTerminal, RunOptions } from "./site/host.ts";
 export {
   clusterFileOf,

@@ -1,5 +1,7 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
+
 import { apacheStormVersion } from "../apache/software.ts";
+import { getTraits } from "./target-traits.ts";
 
 /** `processes`: daemons run on this machine. `ssh`: on hosts that are reached over SSH. `containers`: in containers on this machine. */
 export type Target = "processes" | "ssh" | "containers";
@@ -85,7 +87,9 @@ export const defaultSpec: ClusterSpec = {
 
 /** Returns the number of supervisors when the file names none: with hosts, one on each after the first. */
 export function usualSupervisors({ target, hosts }: Pick<ClusterSpec, "target"> & { readonly hosts: number }): number {
-  return target === "ssh" && hosts > 1 ? Math.min(hosts - 1, supervisorsMax) : defaultSpec.supervisors.count;
+  return getTraits({ target }).usesHostList && hosts > 1
+    ? Math.min(hosts - 1, supervisorsMax)
+    : defaultSpec.supervisors.count;
 }
 
 /** Returns the version of Apache Storm whose worker runs Java topologies on storm-lab's own engine. */
@@ -95,14 +99,9 @@ export function workersStormOf({ storm }: Pick<ClusterSpec, "storm">): string {
 
 export const supervisorsMax = 32;
 
-/** True: storm-lab makes the nodes' machines. They have everything that they need, and are removed as a whole, even when they are off. */
-export function isInContainers({ target }: Pick<ClusterSpec, "target">): boolean {
-  return target === "containers";
-}
-
 /** True when one machine is not enough: Apache's nimbus listens on all addresses of its machine, and all nimbuses have the same port. */
 export function needsMoreMachines({ target, engine, nimbus }: ClusterSpec): boolean {
-  return target === "processes" && engine === "apache-storm" && nimbus.count > 1;
+  return getTraits({ target }).sharesMachine && engine === "apache-storm" && nimbus.count > 1;
 }
 
 /** `zookeeper: apache` is short for three servers of that engine. `value`: the parsed file. */

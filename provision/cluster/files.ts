@@ -1,4 +1,5 @@
 /** Lists every file and folder of a cluster that `up` writes. This code is pure. */
+
 import { basename } from "node:path";
 import { writeJson } from "../../src/base/index.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
@@ -9,6 +10,7 @@ import type { ClusterLayout, Node } from "./layout.ts";
 import { monitoringFiles } from "./prometheus.ts";
 import { startAllScript, stopAllScript } from "./scripts.ts";
 import { clientStormYaml, hasNimbus, logFolderOf, nodeStormYaml } from "./storm-yaml.ts";
+import { getTraits } from "./target-traits.ts";
 
 /**
  * `clusterFile`: the text of cluster.yaml. `program`: the command that starts storm-lab. `part`: the layout of one node alone, on a machine
@@ -60,7 +62,7 @@ export function clientFiles(layout: ClusterLayout, folder: string, clusterFile: 
     { path: layout.clientYaml, text: clientStormYaml(layout), isPrivate: true },
     ...monitoringFiles(layout, folder),
   ];
-  if (layout.spec.target !== "ssh") return files;
+  if (!getTraits(layout.spec).usesHostList) return files;
   return [
     ...files,
     { path: `${folder}/start-all.sh`, text: startHostsScript(layout), executable: true },

@@ -8,9 +8,11 @@
  * node1 has nimbus, and each later node a supervisor, as in the tutorial. ZooKeeper server N and DRPC server N are on node N. Where the
  * machine has further loopback addresses (Linux), each node has its own. So every node has the same ports, as on real machines.
  */
+
 import { type ApacheSoftware, softwareIn } from "../apache/software.ts";
 import { type EnsembleLayout, layoutEnsemble, metricsPortOf, type Seat } from "../zookeeper-ensemble/layout.ts";
-import { type ClusterSpec, isInContainers } from "./cluster-spec.ts";
+import type { ClusterSpec } from "./cluster-spec.ts";
+import { getTraits } from "./target-traits.ts";
 
 export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus";
 
@@ -133,7 +135,7 @@ export function layoutCluster(
     ...daemonsOn(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
     ...daemonsOn(1, spec.drpc.count, "drpc"),
     ...daemonsOn(1, spec.ui.count, "ui"),
-    ...(spec.prometheus === "server" && spec.target === "processes" ? [prometheusDaemon(folder, ports)] : []),
+    ...(spec.prometheus === "server" && getTraits(spec).canRunPrometheus ? [prometheusDaemon(folder, ports)] : []),
   ];
   const software = [storm, zookeeper].filter((one) => one !== null);
   const existing = spec.zookeeper.existing.map((address, index) => {
@@ -153,7 +155,7 @@ function ownServers({ zookeeper: { servers, existing } }: ClusterSpec): number {
 function softwareOf({ target, engine, zookeeper, apache }: ClusterSpec, folder: string) {
   const base = folder.slice(0, folder.lastIndexOf("/clusters/"));
   // Containers cannot see the folders of their machine.
-  const isCopied = isInContainers({ target });
+  const isCopied = getTraits({ target }).createsMachines;
   return {
     storm: engine === "apache-storm" ? softwareIn(base, "apache-storm", apache.storm, isCopied) : null,
     zookeeper:
@@ -170,8 +172,8 @@ function softwareOf({ target, engine, zookeeper, apache }: ClusterSpec, folder: 
  */
 export function layoutWithin(layout: ClusterLayout): ClusterLayout {
   const { spec, folder, nodes, clientYaml } = layout;
-  if (spec.target === "processes") return layout;
-  const names = spec.target === "ssh" ? spec.hosts.map(({ host }) => host) : nodes.map(({ name }) => name);
+  if (getTraits(spec).sharesMachine) return layout;
+  const names = getTraits(spec).usesHostList ? spec.hosts.map(({ host }) => host) : nodes.map(({ name }) => name);
   const within = layoutCluster(spec, folder, true, names);
   const ensemble = { ...within.ensemble, superDigest: layout.ensemble.superDigest };
   return { ...layout, ...within, clientYaml, ensemble, secret: layout.secret };
@@ -229,10 +231,10 @@ function portsOf(wanted: ClusterSpec["ports"]): Ports {
 function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: number, address: string | boolean): Node {
   const name = `node${number}`;
   // Apache Storm's daemons listen on all addresses of their machine.
-  const isShared = address === false || (spec.engine === "apache-storm" && spec.target === "processes");
+  const isShared = address === false || (spec.engine === "apache-storm" && getTraits(spec).sharesMachine);
   const shift = isShared ? number - 1 : 0;
   // So do the workers of Java topologies.
-  const slotShift = isShared || spec.target !== "processes" ? shift : (number - 1) % nodesPerBlock;
+  const slotShift = isShared || !getTraits(spec).sharesMachine ? shift : (number - 1) % nodesPerBlock;
   const firstSlot = ports.firstSlot + slotShift * Math.max(portsPerNode, spec.supervisors.slots);
   return {
     name,
@@ -298,7 +300,7 @@ export function prometheusYamlOf(folder: string): string {
  * upper half of the node's ports is used. −1: nowhere, since that half has slots, or other machines could reach the port.
  */
 export function workerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
-  if (target !== "processes") return -1;
+  if (!getTraits({ target }).sharesMachine) return -1;
   return ports === "classic" ? 1000 : supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
 }
 

@@ -1,6 +1,8 @@
 /** Says which ports of a cluster other machines can reach, and which machines must. This code is pure. */
+
 import type { Text } from "../../src/language/index.ts";
 import { type ClusterLayout, layoutWithin, type PlannedPort } from "./layout.ts";
+import { getTraits } from "./target-traits.ts";
 
 /**
  * Returns lines for the person who starts the cluster. They are empty when all ports are on loopback addresses, as with processes and
@@ -8,8 +10,9 @@ import { type ClusterLayout, layoutWithin, type PlannedPort } from "./layout.ts"
  */
 export function openPortLines(layout: ClusterLayout): Text[] {
   const { spec } = layout;
-  if (spec.target === "ssh") return [firewallLine(layoutWithin(layout))];
-  return spec.target === "processes" && spec.engine === "apache-storm" ? [apacheLine(layout)] : [];
+  const { usesHostList, sharesMachine } = getTraits(spec);
+  if (usesHostList) return [firewallLine(layoutWithin(layout))];
+  return sharesMachine && spec.engine === "apache-storm" ? [apacheLine(layout)] : [];
 }
 
 /** Storm's Thrift servers and workers have no setting for an address. Source: SimpleTransportPlugin, netty.Server of Storm 2.8. */

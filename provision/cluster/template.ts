@@ -1,6 +1,8 @@
 /** Writes cluster.yaml like a person would, with every key, its value and its meaning. This code is pure. */
+
 import { writeJson } from "../../src/base/index.ts";
 import { type ClusterSpec, usualSupervisors } from "./cluster-spec.ts";
+import { getTraits } from "./target-traits.ts";
 
 export function clusterFileText(spec: ClusterSpec): string {
   const own = Object.entries(spec.storm);
@@ -51,7 +53,7 @@ storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${w
 
 /** With hosts, each further line in their list adds a supervisor. */
 function supervisorLines({ target, hosts, supervisors: { count } }: ClusterSpec): string {
-  const follows = target === "ssh" && usualSupervisors({ target, hosts: hosts.length }) === count;
+  const follows = getTraits({ target }).usesHostList && usualSupervisors({ target, hosts: hosts.length }) === count;
   return follows
     ? "  # One runs on each host except the first. To choose the number, write count: 2."
     : `  # The number of supervisors. Each has a node of its own.\n  count: ${count}`;
@@ -79,7 +81,8 @@ apache:
 
 /** A cluster on this machine needs none of these lines. */
 function hostLines({ target, hosts, home, containers }: ClusterSpec): string {
-  if (target === "processes") return "";
+  const { sharesMachine, usesHostList } = getTraits({ target });
+  if (sharesMachine) return "";
   const list = hosts.map((host) => `\n  - ${hostText(host)}`).join("");
   const machines = `
 # The names or addresses of node1, node2 …. All hosts must know them. ~/.ssh/config can set user, port and key.
@@ -89,7 +92,7 @@ hosts:${list}
 # The limits of each node, such as { memory: 2g, cpus: 1.5 }. {}: no limits.
 containers: ${JSON.stringify(containers)}
 `;
-  return `${target === "ssh" ? machines : limits}
+  return `${usesHostList ? machines : limits}
 # The folder for storm-lab and its clusters on each node.
 home: ${home}
 `;

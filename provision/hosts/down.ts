@@ -2,10 +2,11 @@
  * `down` for a cluster on hosts. A host that cannot be reached keeps its part. The error names it, and the same command finishes the work
  * later.
  */
+
 import { exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
-import { isInContainers } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, partsOf } from "../cluster/node-part.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { describeAction, type HostPart, type Plan, stepsOf } from "../plan/actions.ts";
 import { planDown } from "../plan/make-plan.ts";
 import { folderOf, type Place } from "../site/place.ts";
@@ -73,7 +74,7 @@ export async function removePrograms(
   const left = new Map<ClusterPart, StormLabError>();
   await Promise.all(
     parts.map(async (part) => {
-      if (isInContainers(part.spec)) return;
+      if (getTraits(part.spec).createsMachines) return;
       try {
         const host = await hostOfPart(place, part);
         if (!keepData) await host.run(["sh", "-c", removeScript, "sh", part.spec.home, part.layout.folder]);

@@ -2,9 +2,11 @@
  * Connects to each host when it is first needed, over SSH or in its container, and keeps the connection until this process ends. Each
  * library is loaded only when it is needed.
  */
+
 import { type ConnectOptions, isStormLabError, must, type Socket } from "../../src/base/index.ts";
-import { type ClusterSpec, isInContainers, type SshHostSpec } from "../cluster/cluster-spec.ts";
+import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import type { Host, Hosts, MissingMachine, ProgramFile } from "../site/host.ts";
 import type { EngineAccess } from "./containers/engine.ts";
 import type { ConnectContext } from "./ssh/connection.ts";
@@ -65,7 +67,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   async missing(layout: ClusterLayout): Promise<readonly MissingMachine[]> {
-    if (!isInContainers(layout.spec)) return [];
+    if (!getTraits(layout.spec).createsMachines) return [];
     const { containersOf, missingContainers } = await containers();
     return missingContainers(await containersOf(this.#access, layout));
   }
@@ -78,13 +80,14 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   async drop(spec: ClusterSpec, number: number): Promise<void> {
-    if (isInContainers(spec))
+    if (getTraits(spec).createsMachines)
       await (await containers()).removeContainers(spec.name, { ...this.#access, node: `node${number}` });
   }
 
   async release(spec: ClusterSpec, keepData: boolean): Promise<void> {
     await this[Symbol.asyncDispose]();
-    if (isInContainers(spec)) await (await containers()).removeContainers(spec.name, { ...this.#access, keepData });
+    if (getTraits(spec).createsMachines)
+      await (await containers()).removeContainers(spec.name, { ...this.#access, keepData });
   }
 
   async hostOf(spec: ClusterSpec, number: number): Promise<Host> {
@@ -129,7 +132,8 @@ export class HostPool implements Hosts, AsyncDisposable {
 
 async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {
   const [name, { home }] = [`node${number}`, spec];
-  if (isInContainers(spec)) return (await containers()).reachContainer({ ...access, cluster: spec.name, home }, name);
+  if (getTraits(spec).createsMachines)
+    return (await containers()).reachContainer({ ...access, cluster: spec.name, home }, name);
   return (await import("./ssh/ssh-host.ts")).openSshHost({ ...access, ...entryOfNode(spec, number), name, home });
 }
 

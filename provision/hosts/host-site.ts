@@ -1,9 +1,11 @@
 /** The site of a cluster whose nodes have machines of their own. Each host does its part by itself; this machine tells it what. */
+
 import { isStormLabError, type NetworkFault, type Signal } from "../../src/base/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
-import { type ClusterSpec, isInContainers } from "../cluster/cluster-spec.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, type Daemon, faultFileOf, layoutWithin, type Node } from "../cluster/layout.ts";
 import { type ClusterPart, partsOf } from "../cluster/node-part.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { faultText, networkFaults, writeFaults } from "../processes/fault-file.ts";
 import type { Host, RunOptions } from "../site/host.ts";
@@ -28,8 +30,11 @@ import { applyUpOnHosts, planOwnFiles, planUpOnHosts } from "./up.ts";
 
 export class HostSite implements Site {
   readonly software: readonly ApacheSoftware[];
-  readonly isHere = false;
-  readonly hasHosts: boolean;
+  readonly javaSource: "image" | "host";
+  readonly sharesDownloads = false;
+  readonly installsProgram = true;
+  readonly hasFirewalls: boolean;
+  readonly localLayout = null;
   readonly #place: Place;
   readonly #layout: ClusterLayout;
 
@@ -37,7 +42,9 @@ export class HostSite implements Site {
     this.#place = place;
     this.#layout = layout;
     this.software = softwareFor(place, layout);
-    this.hasHosts = !isInContainers(layout.spec);
+    const { createsMachines } = getTraits(layout.spec);
+    this.javaSource = createsMachines ? "image" : "host";
+    this.hasFirewalls = !createsMachines;
   }
 
   planUp(clusterFile: string): Promise<PreparedUp> {
@@ -76,9 +83,30 @@ export class HostSite implements Site {
         return await callNode(await host, { do: "list", layout: part.layout });
       } catch (error) {
         if (isStormLabError(error, "SL-HOST-INTERRUPTED")) throw error;
-        const isOff = isInContainers(part.spec) && isStormLabError(error, "SL-HOST-LOST");
+        const isOff = getTraits(part.spec).createsMachines && isStormLabError(error, "SL-HOST-LOST");
         const state = isOff || (await isBare(host, part.layout)) ? "stopped" : "lost";
         return part.layout.daemons.map((daemon) => rowOf(daemon, state));
+      }
+    });
+  }
+
+  /** Containers publish their ports on this machine. */
+  async listPortHolders(): Promise<ProcessRow[]> {
+    return getTraits(this.#layout.spec).createsMachines ? this.list() : [];
+  }
+
+  requireNewPorts(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  examineNodes(withFiles: boolean): Promise<{ readonly node: string; readonly answer: unknown }[]> {
+    return this.#onParts(async (part) => {
+      const request = { do: "examine", withFiles, layout: part.layout } as const;
+      try {
+        return [{ node: part.name, answer: await callNode(await hostOfPart(this.#place, part), request) }];
+      } catch (error) {
+        if (!isStormLabError(error)) throw error;
+        return [{ node: part.name, answer: error }];
       }
     });
   }
@@ -98,7 +126,7 @@ export class HostSite implements Site {
   async setFaults(faults: readonly NetworkFault[]): Promise<ReadonlySet<string>> {
     const [place, layout] = [this.#place, this.#layout];
     const all = [...faults, ...(await networkFaults(place, layout))];
-    const isCut = this.hasHosts && all.some(({ kind }) => kind === "partition");
+    const isCut = this.hasFirewalls && all.some(({ kind }) => kind === "partition");
     const cut = isCut ? await cutHosts(place, layoutWithin(layout), faults) : new Set<string>();
     const text = faultText(layout, faults);
     await this.#onParts(async (part) => {
@@ -165,25 +193,6 @@ export class HostSite implements Site {
   async #onParts<T>(work: (part: ClusterPart) => Promise<readonly T[]>): Promise<T[]> {
     return (await Promise.all(partsOf(this.#layout).map(work))).flat();
   }
-}
-
-/** Asks the doctor of every host. An unreachable host has its error in place of an answer. */
-export function examineNodes(
-  place: Place,
-  layout: ClusterLayout,
-  withFiles: boolean,
-): Promise<{ readonly node: string; readonly answer: unknown }[]> {
-  return Promise.all(
-    partsOf(layout).map(async (part) => {
-      const request = { do: "examine", withFiles, layout: part.layout } as const;
-      try {
-        return { node: part.name, answer: await callNode(await hostOfPart(place, part), request) };
-      } catch (error) {
-        if (!isStormLabError(error)) throw error;
-        return { node: part.name, answer: error };
-      }
-    }),
-  );
 }
 
 /** True when the host is reachable but has no storm-lab: `up` was interrupted, or somebody has removed the program. */

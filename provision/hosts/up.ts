@@ -2,12 +2,13 @@
  * `up` for a cluster whose nodes have their own machines. This machine makes a plan for each host from what the host reports, and the host
  * carries it out.
  */
+
 import type { Text } from "../../src/language/index.ts";
-import { isInContainers } from "../cluster/cluster-spec.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { clientFiles, clusterFiles, clusterFolders } from "../cluster/files.ts";
 import { type ClusterLayout, layoutWithin } from "../cluster/layout.ts";
 import { type ClusterPart, partsOf } from "../cluster/node-part.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import type { WantedFile } from "../machine/wanted-file.ts";
 import { type Action, type HostPart, type Plan, stepsOf } from "../plan/actions.ts";
 import { changeText, type Observed, planUp, upgradeText, verifyText } from "../plan/make-plan.ts";
@@ -88,7 +89,7 @@ function planMachine(
 async function planLeaving(place: Place, part: ClusterPart): Promise<HostPart> {
   const planned = await planPartDown(place, part, false);
   if (planned !== null) return planned;
-  return { ...part, actions: isInContainers(part.spec) ? [] : [{ kind: "left", path: part.layout.folder }] };
+  return { ...part, actions: getTraits(part.spec).createsMachines ? [] : [{ kind: "left", path: part.layout.folder }] };
 }
 
 async function planNode(

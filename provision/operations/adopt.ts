@@ -2,6 +2,7 @@
  * Learns a cluster from its hosts. They are the truth: another machine may have made or changed the cluster, and this one may have lost its
  * folder. Nothing on a host is changed here.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import { isStormLabError, textOf } from "../../src/base/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
@@ -10,6 +11,7 @@ import { type ClusterFile, copyOf, readCopy } from "../cluster/file-copy.ts";
 import { nodeCount } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { readSecret, withSecret } from "../cluster/secret.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { formerSpecs, rememberSpecs } from "../hosts/cluster-parts.ts";
 import { type HostState, readHostState } from "../hosts/read-host-state.ts";
 import { planOwnFiles } from "../hosts/up.ts";
@@ -41,11 +43,11 @@ export async function adoptCluster(
   spec: ClusterSpec,
   { source, allowsLostHosts }: AdoptOptions,
 ): Promise<readonly SshHostSpec[] | null> {
-  if (spec.target !== "ssh") return null;
+  if (!getTraits(spec).isShared) return null;
   const former = await formerSpecs(place, spec.name);
   const [last, knownEngine] = [former.at(-1), await engineThere(place, spec.name)];
   // The cluster of this name is somewhere else, and `refuseMove` will say so.
-  if (knownEngine !== null && (last?.target !== "ssh" || last.home !== spec.home)) return null;
+  if (knownEngine !== null && (last === undefined || !getTraits(last).isShared || last.home !== spec.home)) return null;
   const members = await findMembers(place, spec, allowsLostHosts);
   const [first] = members;
   if (first === undefined) return null;

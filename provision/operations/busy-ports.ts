@@ -1,6 +1,8 @@
 /** Finds ports of a cluster that are taken, and the program that has them. */
-import { type ClusterSpec, isInContainers } from "../cluster/cluster-spec.ts";
+
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { layoutCluster, type PlannedPort } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { portProblem } from "../machine/launch-daemon.ts";
 import { clusterNames, folderOf, haveOwnAddresses, loadCluster, type Place, type PortHolder } from "../site/place.ts";
 import { siteOf } from "./site-of.ts";
@@ -19,7 +21,7 @@ export async function busyPort(place: Place, spec: ClusterSpec): Promise<BusyPor
   for (const planned of layout.daemons.flatMap(({ id, ports }) => ports.map((port) => ({ ...port, daemon: id })))) {
     const { host, port, isInner = false } = planned;
     // Containers use this machine's ports only for connections from outside.
-    if (isInner && isInContainers(spec)) continue;
+    if (isInner && getTraits(spec).createsMachines) continue;
     if ((await portProblem(runtime, host, port)) === null) continue;
     const own = await holderOf(place, port);
     // A cluster may use its own ports.
@@ -31,9 +33,10 @@ export async function busyPort(place: Place, spec: ClusterSpec): Promise<BusyPor
 async function holderOf(place: Place, port: number): Promise<{ cluster: string; daemon: string } | null> {
   for (const cluster of await clusterNames(place)) {
     const layout = await loadCluster(place, cluster).catch(() => null);
-    const site = layout === null ? null : siteOf(place, layout);
-    if (site === null || site.hasHosts) continue;
-    const row = (await site.list()).find(({ pid, ports }) => pid !== null && ports.includes(port));
+    if (layout === null) continue;
+    const row = (await siteOf(place, layout).listPortHolders()).find(
+      ({ pid, ports }) => pid !== null && ports.includes(port),
+    );
     if (row !== undefined) return { cluster, daemon: row.id };
   }
   return null;

@@ -38,8 +38,8 @@ export async function addNetworkFault(
 }
 
 /** Network faults cannot act inside Apache's programs. Only a firewall between hosts can cut them, and nothing can slow them. */
-function requireDoors({ software }: ClusterLayout, { hasHosts }: Site, kind: NetworkFault["kind"]): void {
-  if (software.length === 0 || (hasHosts && kind === "partition")) return;
+function requireDoors({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
+  if (software.length === 0 || (hasFirewalls && kind === "partition")) return;
   throw new StormLabError({
     code: "SL-FAULT-APACHE",
     what: {

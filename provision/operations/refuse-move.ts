@@ -2,6 +2,7 @@
  * Refuses changes that would separate a cluster from its data: with another target, another folder on its hosts or another order of hosts,
  * it would be empty.
  */
+
 import { exitCodes, StormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import { javaFactsHere } from "../apache/java.ts";
@@ -9,6 +10,7 @@ import { kindOf, softwareIn, stormMajorIn } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { nodeCount } from "../cluster/layout.ts";
 import { logFolderOf } from "../cluster/storm-yaml.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { formerSpecs } from "../hosts/cluster-parts.ts";
 import { folderOf, loadCluster, type Place } from "../site/place.ts";
 
@@ -116,5 +118,5 @@ export async function engineThere(place: Place, name: string): Promise<ClusterSp
 
 /** Describes the place in the words of cluster.yaml. */
 function whereOf({ target, home }: Seat): string {
-  return target === "processes" ? target : `${target}:${home}`;
+  return getTraits({ target }).sharesMachine ? target : `${target}:${home}`;
 }

@@ -15,13 +15,16 @@ import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
 import { listProcesses } from "./list-processes.ts";
 import { observe, observeProcesses } from "./observe.ts";
-import { requireFreePorts } from "./start-errors.ts";
+import { requireFreePorts, requireNewPorts } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
 export class LocalSite implements Site {
   readonly software: readonly ApacheSoftware[];
-  readonly isHere = true;
-  readonly hasHosts = false;
+  readonly javaSource = "local";
+  readonly sharesDownloads = true;
+  readonly installsProgram = false;
+  readonly hasFirewalls = false;
+  readonly localLayout: ClusterLayout;
   readonly #place: Place;
   readonly #layout: ClusterLayout;
 
@@ -29,6 +32,7 @@ export class LocalSite implements Site {
     this.#place = place;
     this.#layout = layout;
     this.software = layout.software;
+    this.localLayout = layout;
   }
 
   async planUp(clusterFile: string, upgrade = false): Promise<PreparedUp> {
@@ -97,6 +101,19 @@ export class LocalSite implements Site {
 
   list(): Promise<ProcessRow[]> {
     return listProcesses(this.#place.runtime, this.#layout);
+  }
+
+  listPortHolders(): Promise<ProcessRow[]> {
+    return this.list();
+  }
+
+  requireNewPorts(wanted: ClusterLayout): Promise<void> {
+    return requireNewPorts(this.#place, this.#layout, wanted);
+  }
+
+  /** No node has a machine of its own. */
+  examineNodes(): Promise<never[]> {
+    return Promise.resolve([]);
   }
 
   async start(rows: readonly ProcessRow[]): Promise<string[]> {

@@ -1,10 +1,12 @@
 /** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
+
 import { exitCodes, type Runtime, readJson, StormLabError, textOf } from "../../src/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { nodePartFile } from "../cluster/files.ts";
 import { type ClusterLayout, clientYamlOf, layoutCluster, nodeCount } from "../cluster/layout.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import { portProblem } from "../machine/launch-daemon.ts";
 import type { Hosts } from "./host.ts";
 
@@ -64,11 +66,12 @@ export async function loadCluster(place: Place, name: string): Promise<ClusterLa
 /** Computes where the nodes and daemons are, and their ports. */
 export async function layoutOf(place: Place, spec: ClusterSpec): Promise<ClusterLayout> {
   const folder = folderOf(place, spec.name);
-  if (spec.target === "processes") return layoutCluster(spec, folder, await haveOwnAddresses(place.runtime));
+  const { sharesMachine, usesHostList } = getTraits(spec);
+  if (sharesMachine) return layoutCluster(spec, folder, await haveOwnAddresses(place.runtime));
   // Containers publish the same ports that a cluster of processes has.
   const addresses = await Promise.all(
     Array.from({ length: nodeCount(spec) }, async (_, index) =>
-      spec.target === "ssh" ? place.hosts.addressOf(spec, index + 1) : `127.0.0.${index + 1}`,
+      usesHostList ? place.hosts.addressOf(spec, index + 1) : `127.0.0.${index + 1}`,
     ),
   );
   const layout = layoutCluster(spec, `${spec.home}/clusters/${spec.name}`, true, addresses);

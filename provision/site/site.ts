@@ -12,10 +12,16 @@ import type { Ended, PersonsTerminal, RunOptions } from "./host.ts";
 export interface Site {
   /** Apache's programs that this machine must have so that the cluster can run. */
   readonly software: readonly ApacheSoftware[];
-  /** True: the nodes' files, processes and ports are on this machine, and no others are. */
-  readonly isHere: boolean;
-  /** True: each node is on somebody's machine, with its own ports, Java and firewall, and may lack what it needs. */
-  readonly hasHosts: boolean;
+  /** The Java that the nodes run. `local`: this machine's. `image`: a copy of that. `host`: each host's own, which it may lack. */
+  readonly javaSource: "local" | "image" | "host";
+  /** True: the nodes read Apache's programs where this machine has downloaded them. */
+  readonly sharesDownloads: boolean;
+  /** True: `up` copies storm-lab to the nodes, so they may have another version than this process. */
+  readonly installsProgram: boolean;
+  /** True: firewalls can partition the nodes, whatever programs run there. */
+  readonly hasFirewalls: boolean;
+  /** The cluster's layout if this process can read its nodes' files, pid files and ports itself. Null: only the nodes can. */
+  readonly localLayout: ClusterLayout | null;
   /**
    * Plans what brings the cluster to the state in its file, and changes nothing. `clusterFile`: the file's text. `upgrade`: restarts the
    * daemons and workers of this machine with this program; on hosts that happens anyway when it is needed.
@@ -32,6 +38,12 @@ export interface Site {
   applyDown(plan: Plan, options: ApplyDownOptions): Promise<void>;
   /** Returns the daemons in the order of their start, and after each supervisor its workers. */
   list(): Promise<ProcessRow[]>;
+  /** Returns the processes that can hold ports of this machine. It contacts no other machine. */
+  listPortHolders(): Promise<ProcessRow[]>;
+  /** Rejects with SL-PORT-BUSY if `wanted` needs a further port that is taken. Nodes on other machines check when their daemons start. */
+  requireNewPorts(wanted: ClusterLayout): Promise<void>;
+  /** Runs the doctor on each node's own machine. An unreachable one has its error as the answer. `withFiles`: for a report. */
+  examineNodes(withFiles: boolean): Promise<{ readonly node: string; readonly answer: unknown }[]>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
   /** Ends processes in good order, and returns their ids. Data is kept. */

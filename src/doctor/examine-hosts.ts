@@ -1,13 +1,13 @@
 /** Asks the machines of a cluster over SSH, and checks the answers. */
 import {
   type ClusterLayout,
+  getTraits,
   type HostLook,
   lookAtHosts,
   type NetworkFault,
   networkFaults,
   type Place,
   processorOf,
-  siteOf,
 } from "../../provision/index.ts";
 import { gateBetween, isStormLabError } from "../base/index.ts";
 import { checkHosts, type HostFindings } from "./host-checks.ts";
@@ -18,7 +18,7 @@ export interface ExaminedHosts extends HostFindings {
 
 /** Finds nothing when the cluster has no such machines. */
 export async function examineHosts(place: Place, layout: ClusterLayout): Promise<ExaminedHosts> {
-  if (!siteOf(place, layout).hasHosts) return { looks: [], findings: [], lost: [] };
+  if (!getTraits(layout.spec).usesHostList) return { looks: [], findings: [], lost: [] };
   const { runtime, executable } = place;
   const isThere = executable !== null && (await runtime.fs.stat(executable)) !== null;
   const faults = await networkFaults(place, layout);

@@ -3,7 +3,7 @@
  * what clients see. The machines send findings, not facts, because some differences are odd between servers of one machine but normal
  * between several.
  */
-import { type ClusterLayout, examineNodes, type Place } from "../../provision/index.ts";
+import { type ClusterLayout, type Place, siteOf } from "../../provision/index.ts";
 import { isStormLabError, type StormLabError } from "../base/index.ts";
 import { Attempts } from "./attempts.ts";
 import { type ClusterFacts, checkCluster } from "./cluster-checks.ts";
@@ -51,7 +51,7 @@ export async function examineParts(
 ): Promise<ExaminedParts> {
   const attempts = new Attempts(place.runtime);
   const [answers, client] = await Promise.all([
-    examineNodes(place, layout, withFiles),
+    siteOf(place, layout).examineNodes(withFiles),
     asClient(place, machine, layout, attempts),
   ]);
   const lost = answers.flatMap(({ node, answer }) => (isStormLabError(answer) ? [{ node, error: answer }] : []));

@@ -48,7 +48,7 @@ export async function reportFiles(
 export async function clusterTexts(place: Place, layout: ClusterLayout): Promise<ClusterTexts> {
   const { spec, folder, clientYaml } = layout;
   const nameOf = (path: string) => `${spec.name}${path.slice(folder.length)}`;
-  if (!siteOf(place, layout).isHere) {
+  if (siteOf(place, layout).localLayout === null) {
     const own = [clusterFileOf(place, spec.name), clientYaml];
     const names = new Map(
       own.map((path, index) => [path, `${spec.name}/${["cluster.yaml", "conf/storm.yaml"][index]}`]),

@@ -151,11 +151,15 @@ export const rooms: readonly Room[] = [
     mayImport: ["base", "conf", "language", "client", "provision", "engine", "class"],
     doors: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
-  { path: "provision", mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc"], doors: ["index.ts"] },
+  {
+    path: "provision",
+    mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc", "state"],
+    doors: ["index.ts"],
+  },
   {
     path: "src/doctor",
     mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision"],
-    doors: ["index.ts"],
+    doors: ["index.ts", "preflight.ts"],
   },
   {
     path: "src/cli",

@@ -80,10 +80,6 @@ const texts = {
     en: "storm-lab knows no folder that the users of all hosts may write to. Usually only root can make {home}. Set home: in the file",
     zh: "storm-lab 不知道哪个文件夹是各主机的用户都能写入的。{home} 通常只有 root 能创建。请修改文件里的 home:",
   },
-  hostOrder: {
-    en: "the file has the hosts in another order than the running cluster. Each host keeps its node. The order is: {hosts}",
-    zh: "文件里主机的顺序和运行中的集群不同。每台主机仍是原来的节点。实际顺序是：{hosts}",
-  },
   processHead: { en: "process", zh: "进程" },
   nodeHead: { en: "node", zh: "节点" },
   stateHead: { en: "state", zh: "状态" },
@@ -201,10 +197,6 @@ const texts = {
   nothingSubmitted: {
     en: "{program} has ended and submitted nothing: it did not call StormSubmitter",
     zh: "{program} 已结束，但没有提交任何 topology：它没有调用 StormSubmitter",
-  },
-  memoryLeft: {
-    en: "what Storm keeps below {root} in ZooKeeper is still there: {why}",
-    zh: "Storm 在 ZooKeeper 的 {root} 下的内容还在：{why}",
   },
   noWorkers: { en: "it has no workers yet: {reason}", zh: "它还没有 worker：{reason}" },
   notPlaced: { en: "nimbus has not placed it", zh: "nimbus 还没有分配它" },

@@ -124,6 +124,14 @@ for (const side of bothSides) {
         assert.equal(await codeOf(fs.readFile(directory)), "EISDIR");
       }));
 
+    it("accepts an existing file or folder as writable, and rejects a missing one with ENOENT", () =>
+      side.run(async ({ runtime: { fs }, directory }) => {
+        await fs.writeFile(`${directory}/a`, text("a"));
+        await fs.checkWritable(directory);
+        await fs.checkWritable(`${directory}/a`);
+        assert.equal(await codeOf(fs.checkWritable(`${directory}/b`)), "ENOENT");
+      }));
+
     it("tells where a path really leads", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         await fs.makeDirectory(`${directory}/in`);

@@ -42,6 +42,7 @@ function fileSystem(rights: { readonly file: number; readonly folder: number }):
     list: async (path) => (await call<string[]>(path, (done) => fs.readdir(path, done))).sort(),
     stat,
     realPath,
+    checkWritable: (path) => call(path, (done) => fs.access(path, fs.constants.W_OK, done)),
     syncDirectory: async (path) => {
       const descriptor = await call<number>(path, (done) =>
         fs.open(path, fs.constants.O_RDONLY | fs.constants.O_DIRECTORY, done),

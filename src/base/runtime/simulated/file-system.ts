@@ -102,6 +102,11 @@ export class SimulatedFileSystem implements FileSystem {
     return this.operate("readMs", `real path of ${path}`, 0, () => disk.realPath(this.#absolute(path)));
   }
 
+  /** The simulated disk has no permissions, so whatever exists can be written. */
+  async checkWritable(path: string): Promise<void> {
+    if ((await this.stat(path)) === null) throw fsError("ENOENT", path);
+  }
+
   syncDirectory(path: string): Promise<void> {
     return this.operate("syncMs", `sync directory ${path}`, 0, (share) => {
       if (share === 1) this.#process.host.disk.syncDirectory(this.#absolute(path));

@@ -1,8 +1,9 @@
 /** `storm-lab scale`, `storm-lab reload` and `storm-lab upgrade` change a running cluster. */
-import type { ClusterFile, ClusterSpec, Place } from "../../../../provision/index.ts";
+import type { Place, ScaleChange, UpCallbacks, UpOptions, UpResult } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { badOption } from "../option-values.ts";
 import { clusterOption, dryRunOption, meantCluster, openPlace, retainOption, yesOption } from "./place.ts";
+import { parseUpOptions } from "./up.ts";
 
 export const scaleCommand: CommandSpec = {
   name: "scale",
@@ -27,11 +28,13 @@ export const scaleCommand: CommandSpec = {
     },
   ],
   options: [clusterOption, dryRunOption, yesOption, retainOption],
-  run: async (context, input) =>
-    change(context, input, "scale", async (place, name) => {
-      const file = await (await import("./cluster-file.ts")).fileToChange(place, name);
-      return { ...file, text: await scaled(file, input), isEdited: true };
-    }),
+  run: async (context, input) => {
+    const { scale } = await import("../../../../provision/index.ts");
+    const changes = (input.args.changes as readonly string[]).map(parseChange);
+    return runChange(context, input, "scale", (place, name, options, callbacks) =>
+      scale(place, name, changes, options, callbacks),
+    );
+  },
 };
 
 export const reloadCommand: CommandSpec = {
@@ -43,9 +46,7 @@ export const reloadCommand: CommandSpec = {
   },
   options: [clusterOption, dryRunOption, yesOption, retainOption],
   run: async (context, input) =>
-    change(context, input, "reload", async (place, name) =>
-      (await import("./cluster-file.ts")).fileToChange(place, name),
-    ),
+    runChange(context, input, "reload", (await import("../../../../provision/index.ts")).reload),
 };
 
 export const upgradeCommand: CommandSpec = {
@@ -60,58 +61,32 @@ export const upgradeCommand: CommandSpec = {
     zh: "每次重启一个节点的进程，等集群恢复正常再处理下一个节点。正在处理的 tuple 会重发。",
   },
   options: [clusterOption, dryRunOption, yesOption],
-  run: async (context, input) => {
-    const wanted = { ...input, options: { ...input.options, upgrade: true } };
-    // Changes that the person has made in the file since then wait for `up`.
-    return change(context, wanted, "upgrade", async (place, name) =>
-      (await import("./cluster-file.ts")).runningFile(place, name),
-    );
-  },
+  run: async (context, input) =>
+    runChange(context, input, "upgrade", (await import("../../../../provision/index.ts")).upgrade),
 };
 
-async function change(
+async function runChange(
   context: CommandContext,
   input: CommandInput,
   command: string,
-  fileOf: (place: Place, name: string) => Promise<ClusterFile>,
+  change: (place: Place, name: string, options: UpOptions, callbacks: UpCallbacks) => Promise<UpResult>,
 ): Promise<void> {
-  const { requireCluster, withClusterLock } = await import("../../../../provision/index.ts");
-  const { converge } = await import("./up-run.ts");
+  const { createUpCallbacks, printUpResult } = await import("./up-output.ts");
   const place = openPlace(context, command);
   const name = await meantCluster(place, input);
-  await requireCluster(place, name);
-  return withClusterLock(place, name, async () => converge(context, place, name, await fileOf(place, name), input));
+  printUpResult(context, await change(place, name, parseUpOptions(input), createUpCallbacks(context)));
 }
 
-const places: Readonly<
-  Record<string, { readonly path: readonly string[]; readonly now: (spec: ClusterSpec) => number }>
-> = {
-  supervisor: { path: ["supervisors", "count"], now: (spec) => spec.supervisors.count },
-  supervisors: { path: ["supervisors", "count"], now: (spec) => spec.supervisors.count },
-  slots: { path: ["supervisors", "slots"], now: (spec) => spec.supervisors.slots },
-  zookeeper: { path: ["zookeeper", "servers"], now: (spec) => spec.zookeeper.servers },
-  nimbus: { path: ["nimbus", "count"], now: (spec) => spec.nimbus.count },
-  drpc: { path: ["drpc", "count"], now: (spec) => spec.drpc.count },
-  ui: { path: ["ui", "count"], now: (spec) => spec.ui.count },
-};
+const roles = ["supervisor", "supervisors", "slots", "zookeeper", "nimbus", "drpc", "ui"] as const;
 
-async function scaled({ text, source }: ClusterFile, { args }: CommandInput): Promise<string> {
-  const { editClusterFile, parseClusterFile } = await import("../../../../provision/index.ts");
-  const spec = await parseClusterFile(text, source ?? "cluster.yaml");
-  let edited = text;
-  for (const word of args.changes as readonly string[]) {
-    const [, what = "", sign = "", digits = ""] = /^(\w+)=([+-]?)(\d{1,4})$/.exec(word) ?? [];
-    const place = Object.hasOwn(places, what) ? places[what] : undefined;
-    if (place === undefined)
-      throw badOption("<changes...>", word, {
-        en: `like supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${Object.keys(places).join(", ")}`,
-        zh: ` supervisor=4、supervisor=+1 或 supervisor=-1 这样的形式；角色有 ${Object.keys(places).join("、")}`,
-      });
-    const number = Number(digits);
-    const before = place.now(spec);
-    const after = sign === "+" ? before + number : sign === "-" ? before - number : number;
-    edited = editClusterFile(edited, place.path, after);
-  }
-  await parseClusterFile(edited, null);
-  return edited;
+/** Throws SL-COMMAND-VALUE. */
+function parseChange(arg: string): ScaleChange {
+  const [, name, sign = "", digits = ""] = /^(\w+)=([+-]?)(\d{1,4})$/.exec(arg) ?? [];
+  const role = roles.find((each) => each === name);
+  if (role === undefined)
+    throw badOption("<changes...>", arg, {
+      en: `like supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${roles.join(", ")}`,
+      zh: ` supervisor=4、supervisor=+1 或 supervisor=-1 这样的形式；角色有 ${roles.join("、")}`,
+    });
+  return { role: role === "supervisor" ? "supervisors" : role, count: Number(sign + digits), isRelative: sign !== "" };
 }

@@ -1,7 +1,8 @@
 /** `storm-lab down` removes a cluster with everything that belongs to it. */
-import type { Place, Plan } from "../../../../provision/index.ts";
+import type { DownOptions, Place, Plan } from "../../../../provision/index.ts";
+import { textIn } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { answer, commandSay } from "../texts.ts";
+import { answer, commandSay, warn } from "../texts.ts";
 import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
 import { clusterOption, dryRunOption, fileOption, meantCluster, openPlace, yesOption } from "./place.ts";
 
@@ -43,10 +44,11 @@ export const downCommand: CommandSpec = {
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
   const { clusterNames } = await import("../../../../provision/index.ts");
+  const { all, file, keepData, forget, dryRun, yes } = input.options;
   const place = openPlace(context, "down");
-  const names =
-    input.options.all === true ? await clusterNames(place) : [await meantCluster(place, input, input.options.file)];
-  for (const name of names) await takeDown(context, input.options, place, name);
+  const options = { keepData: keepData === true, forget: forget === true, dryRun: dryRun === true, yes: yes === true };
+  const names = all === true ? await clusterNames(place) : [await meantCluster(place, input, file)];
+  for (const name of names) await takeDown(context, options, place, name);
 }
 
 /** Removes everything without asking. */
@@ -55,26 +57,21 @@ export async function removeCluster(context: CommandContext, place: Place, name:
   if ((await clusterNames(place)).includes(name)) await takeDown(context, { yes: true }, place, name);
 }
 
-async function takeDown(context: CommandContext, options: CommandInput["options"], place: Place, name: string) {
-  const provision = await import("../../../../provision/index.ts");
+async function takeDown(context: CommandContext, options: DownOptions, place: Place, name: string): Promise<void> {
+  const { down } = await import("../../../../provision/index.ts");
   const { StepLines, showPlan } = await import("./steps.ts");
-  await provision.requireCluster(place, name);
-  const keepData = options.keepData === true;
-  await provision.withClusterLock(place, name, async () => {
-    await (await import("./adopt.ts")).adoptBeforeDown(place, name);
-    const site = await provision.siteToRemove(place, name);
-    const plan = await site.planDown(keepData);
-    if (options.dryRun === true) return showPlan(context, plan);
-    if (!keepData && options.yes !== true) await confirmRemoval(context, plan, name);
-    const lines = new StepLines(context);
-    const memory = keepData ? null : await (await import("./shared-memory.ts")).sharedMemory(context, place, name);
-    await site
-      .applyDown(plan, { onStep: (step) => lines.step(step), forget: options.forget === true })
-      .finally(() => lines.flush());
-    await memory?.forget();
-    const text = commandSay(context)(keepData ? "isStopped" : "isGone", { name });
-    answer(context, { v: 1, type: "down", name, keepData }, `${text}\n`);
+  const { keepData = false, dryRun = false } = options;
+  const lines = new StepLines(context);
+  const plan = await down(place, name, options, {
+    confirmRemoval: (planned) => confirmRemoval(context, planned, name),
+    openClientContext: () => openPlace(context, "down", { onlyLooks: true }),
+    onStep: (step) => lines.step(step),
+    onStepsEnd: () => lines.flush(),
+    onWarning: (warning) => warn(context, textIn(context.globals.language, warning)),
   });
+  if (dryRun) return showPlan(context, plan);
+  const text = commandSay(context)(keepData ? "isStopped" : "isGone", { name });
+  answer(context, { v: 1, type: "down", name, keepData }, `${text}\n`);
 }
 
 async function confirmRemoval(context: CommandContext, plan: Plan, name: string): Promise<void> {

@@ -6,14 +6,18 @@ import {
   clusterFileOf,
   clusterJsonSchema,
   clusterNames,
+  converge,
   copyOf,
   defaultSpec,
+  fileAt,
+  getTraits,
   layOut,
   type Place,
   parseClusterFile,
   withClusterLock,
 } from "../../../../provision/index.ts";
 import { exitCodes, isStormLabError, shellWord } from "../../../base/index.ts";
+import { requireJava } from "../../../doctor/preflight.ts";
 import { textIn } from "../../../language/index.ts";
 import {
   type Answers,
@@ -26,12 +30,10 @@ import {
 } from "../../../tui/wizard/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { answer, commandSay, tellPerson, warn } from "../texts.ts";
-import { fileAt } from "./cluster-file.ts";
 import { nameMissing, nameTaken, openDraft, requireWritable } from "./init-file.ts";
 import { localUser } from "./open-hosts.ts";
 import { openPlace } from "./place.ts";
-import { requireJava } from "./preflight.ts";
-import { converge, nextCommands } from "./up-run.ts";
+import { createUpCallbacks, nextCommands, printUpResult } from "./up-output.ts";
 import { askForCluster, mayAsk } from "./wizard.ts";
 
 export async function runInit(context: CommandContext, input: CommandInput): Promise<number> {
@@ -127,9 +129,8 @@ export async function finish(
   const { name } = answers;
   const kept = file === null ? { text, source: null } : await fileAt(place, name, file, text);
   if (answers.ending === "up") {
-    await withClusterLock(place, name, () =>
-      converge(context, place, name, kept, { args: {}, options: { yes }, rest: [] }),
-    );
+    const callbacks = createUpCallbacks(context);
+    printUpResult(context, await withClusterLock(place, name, () => converge(place, name, kept, { yes }, callbacks)));
     tellPerson(context, await nextCommands(context, place, name));
     return exitCodes.done;
   }
@@ -150,7 +151,7 @@ function tellSaved(
   const say = wizardSay(context.globals.language, context.globals.ascii);
   const written = (isThere ? [file] : [file, startAll, stopAll]).map((path) => `${say("wrote", { file: path })}\n`);
   // Hosts need `up` first, since it brings them the program and their own scripts.
-  const other = target === "processes" ? `   ${say("or")}   ${startAll}` : "";
+  const other = getTraits({ target }).sharesMachine ? `   ${say("or")}   ${startAll}` : "";
   const next = isThere ? `storm-lab up --file ${shellWord(file)}` : `storm-lab up --cluster ${name}${other}`;
   answer(context, { file, name, folder, startAll, stopAll }, `${written.join("")}\n${say("next")}  ${next}\n`);
 }

@@ -130,9 +130,9 @@ export async function meantCluster(
   file?: unknown,
 ): Promise<string> {
   const named = namedCluster(input);
-  const { adoptFromFile } = await import("./adopt.ts");
+  const { adoptFromFile, onlyCluster } = await import("../../../../provision/index.ts");
   const adopted = await adoptFromFile(place, named, file === undefined ? null : String(file));
-  return named ?? adopted ?? (await import("../../../../provision/index.ts")).onlyCluster(place);
+  return named ?? adopted ?? onlyCluster(place);
 }
 
 /** Loads the cluster that `meantCluster` chooses. */

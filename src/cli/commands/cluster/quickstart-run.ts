@@ -8,10 +8,12 @@ import {
   type ClusterLayout,
   clusterFileText,
   clusterNames,
+  converge,
   defaultSpec,
   freePortBlock,
   loadCluster,
   type Place,
+  runningFile,
   siteOf,
   withClusterLock,
   workerResults,
@@ -30,11 +32,10 @@ import { progressLine } from "../local/report-text.ts";
 import { endRun } from "../local/screen.ts";
 import { type Submitted, submitFile } from "../submit-run.ts";
 import { commandSay, tellPerson } from "../texts.ts";
-import { runningFile } from "./cluster-file.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
 import { hintFor, openPlace } from "./place.ts";
-import { converge } from "./up-run.ts";
+import { createUpCallbacks, printUpResult } from "./up-output.ts";
 import { askForCluster, mayAsk } from "./wizard.ts";
 
 const usualName = "quickstart";
@@ -89,7 +90,7 @@ async function askFirst(context: CommandContext, place: Place): Promise<Answers 
 /** True: an existing cluster of this name runs on this machine, so its workers' results can be read. */
 async function canCount(place: Place): Promise<boolean> {
   const layout = await loadCluster(place, usualName);
-  return siteOf(place, layout).isHere && layout.spec.engine === "storm-lab";
+  return siteOf(place, layout).localLayout !== null && layout.spec.engine === "storm-lab";
 }
 
 /** Returns true if this run has made the cluster. An existing cluster stays as it is, and only its stopped daemons are started. */
@@ -100,7 +101,8 @@ async function comeUp(context: CommandContext, place: Place, name: string, asked
     if (rows.every(({ state }) => state === "running")) return false;
   }
   const file = isThere ? await runningFile(place, name) : { text: await newText(place, name, asked), source: null };
-  await converge(context, place, name, file, { args: {}, options: { yes: !isThere, onlyNews: true }, rest: [] });
+  const options = { yes: !isThere, skipIfUnchanged: true };
+  printUpResult(context, await converge(place, name, file, options, createUpCallbacks(context)));
   return !isThere;
 }
 

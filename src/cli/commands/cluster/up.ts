@@ -1,6 +1,19 @@
 /** `storm-lab up` makes a whole cluster on this machine, or changes it to what its file describes. */
-import type { CommandSpec } from "../../command.ts";
-import { clusterOption, dryRunOption, paceOption, portsOption, retainOption, yesOption } from "./place.ts";
+import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
+import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import { isOnPath } from "../../shell.ts";
+import { badOption } from "../option-values.ts";
+import { tellPerson } from "../texts.ts";
+import {
+  clusterOption,
+  dryRunOption,
+  namedCluster,
+  openPlace,
+  paceOption,
+  portsOption,
+  retainOption,
+  yesOption,
+} from "./place.ts";
 
 export const upCommand: CommandSpec = {
   name: "up",
@@ -54,5 +67,46 @@ export const upCommand: CommandSpec = {
       },
     },
   ],
-  run: async (context, input) => (await import("./up-run.ts")).runUp(context, input),
+  run,
 };
+
+async function run(context: CommandContext, input: CommandInput): Promise<void> {
+  const { up } = await import("../../../../provision/index.ts");
+  const { createUpCallbacks, nextCommands, printUpResult } = await import("./up-output.ts");
+  const place = openPlace(context, "up");
+  const result = await up(place, await parseRequest(input), parseUpOptions(input), createUpCallbacks(context));
+  printUpResult(context, result);
+  if (result.outcome === "up") tellPerson(context, await nextCommands(context, place, result.layout.spec.name));
+}
+
+/** Reads the options that all commands which change a cluster share. */
+export function parseUpOptions({ options }: CommandInput): UpOptions {
+  return { dryRun: options.dryRun === true, yes: options.yes === true, retain: options.retain === true };
+}
+
+/** Throws SL-COMMAND-VALUE. */
+async function parseRequest(input: CommandInput): Promise<ClusterRequest> {
+  const { schedulerFileOf } = await import("../../../conf/index.ts");
+  const { options } = input;
+  const scheduler = options.scheduler?.toString();
+  if (scheduler !== undefined && scheduler !== "default" && schedulerFileOf({ "storm.scheduler": scheduler }) === null)
+    throw badOption("--scheduler", scheduler, {
+      en: "a .ts or .js file, or default",
+      zh: " .ts 或 .js 文件，或 default",
+    });
+  return {
+    name: namedCluster(input),
+    file: options.file?.toString() ?? null,
+    pace: options.pace?.toString(),
+    ports: parseNumberOrText(options.ports?.toString()),
+    supervisors: parseNumberOrText(options.supervisors?.toString()),
+    zooKeeperServers: parseNumberOrText(options.zookeeper?.toString()),
+    scheduler,
+    prometheus: options.with === "prometheus" ? { isInstalled: isOnPath("prometheus") } : undefined,
+  };
+}
+
+/** A text that is no number is passed on, so that the schema of cluster.yaml explains what is wrong with it. */
+function parseNumberOrText(text: string | undefined): number | string | undefined {
+  return text !== undefined && /^\d+$/.test(text) ? Number(text) : text;
+}

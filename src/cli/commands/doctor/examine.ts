@@ -52,12 +52,12 @@ async function examinePlan(
 ): Promise<Pick<Examined, "findings" | "hosts">> {
   const layout = await provision.layoutOf(place, spec);
   const site = provision.siteOf(place, layout);
-  if (site.hasHosts) {
+  if (provision.getTraits(spec).usesHostList) {
     const hosts = await doctor.examineHosts(place, layout);
     return { findings: hosts.findings, hosts: [hosts] };
   }
   // Containers have ports of their own. They are not made just to be examined.
-  const needed = site.isHere ? [layout] : [];
+  const needed = site.localLayout === null ? [] : [site.localLayout];
   return { findings: doctor.checkMachine(await gatherMachineFacts(place, needed, [])), hosts: [] };
 }
 
@@ -75,7 +75,7 @@ export async function examineAll(place: provision.Place, named: string | null, w
   );
   const known = loaded.filter((layout) => layout !== null);
   const layouts = known.filter(({ spec }) => named === null || spec.name === named);
-  const here = layouts.filter((layout) => provision.siteOf(place, layout).isHere);
+  const here = layouts.flatMap((layout) => provision.siteOf(place, layout).localLayout ?? []);
   const needed = layouts.length > 0 ? here : [await provision.layoutOf(place, provision.defaultSpec)];
   const away = layouts.filter((layout) => !here.includes(layout));
   const [machine, hosts, clusters] = await Promise.all([

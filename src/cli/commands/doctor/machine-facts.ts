@@ -38,7 +38,10 @@ export async function gatherMachineFacts(
   const path = nearestFolder(place.home);
   const { bavail, bsize } = await statfs(path);
   // Nodes in containers use this machine's Java.
-  const software = [...needed, ...known].flatMap((layout) => (siteOf(place, layout).hasHosts ? [] : layout.software));
+  const software = [...needed, ...known].flatMap((layout) =>
+    siteOf(place, layout).javaSource === "host" ? [] : layout.software,
+  );
+  const local = known.flatMap((layout) => siteOf(place, layout).localLayout ?? []);
   return {
     nodeVersion: process.version,
     platform: process.platform,
@@ -54,14 +57,13 @@ export async function gatherMachineFacts(
     hostName: { name: hostname(), problem: await problemOf(() => lookup(hostname())) },
     nowMs: Date.now(),
     takenPorts: (await Promise.all(needed.map((layout) => takenPorts(place, layout)))).flat(),
-    leftPidFiles: (await Promise.all(known.map((layout) => leftPidFiles(place, layout)))).flat(),
+    leftPidFiles: (await Promise.all(local.map((layout) => leftPidFiles(place, layout)))).flat(),
     leftProcesses: leftProcesses(place.home, known),
   };
 }
 
 /** Pid files of known daemons do not matter, since a daemon writes its file again when it starts. */
 async function leftPidFiles(place: Place, layout: ClusterLayout): Promise<MachineFacts["leftPidFiles"]> {
-  if (!siteOf(place, layout).isHere) return [];
   const own = new Set(layout.daemons.map(({ pidFile }) => pidFile));
   return (await stalePidFiles(place.runtime, layout)).filter(({ path }) => !own.has(path));
 }

@@ -66,7 +66,7 @@ export async function submitJar(context: CommandContext, input: CommandInput, ja
   const place = placeOf(context, runtime, { onlyLooks: true });
   const layout = (await clusterNames(place)).includes(cluster) ? await loadCluster(place, cluster) : null;
   const site = layout === null ? null : siteOf(place, layout);
-  if (whyNoJava !== null) throw noJavaThere(whyNoJava, site?.isHere === false && !site.hasHosts);
+  if (whyNoJava !== null) throw noJavaThere(whyNoJava, site?.javaSource === "image");
   const version =
     engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;
   // Apache's nimbus wants a client of its own version. The cluster's own programs have one, even if Maven Central does not.
@@ -75,7 +75,8 @@ export async function submitJar(context: CommandContext, input: CommandInput, ja
   const java = await javaFor(runtime, found, mainClass, oldestJava, storm);
   const home = await stormHome(context, runtime, storm);
   // Nodes on this machine have the same folder.
-  if (engine === "storm-lab" && site?.isHere !== true) await giveStorm(context, runtime, client, home, version);
+  if (engine === "storm-lab" && site?.sharesDownloads !== true)
+    await giveStorm(context, runtime, client, home, version);
   const artifacts = await filesOf(context, runtime, wanted);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
   const run = `run-${runtime.random.uint32()}`;

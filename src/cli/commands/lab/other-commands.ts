@@ -181,7 +181,9 @@ function removeScheduler(desk: Desk, session: LabSession, folder: string): Promi
   return onCluster(desk, session, false, async ({ place, layout, name }) => {
     const folders = [folder, (await desk.runtime.fs.realPath(folder)) ?? ""];
     if (!folders.some((each) => hasSchedulerIn(layout.spec.storm, each))) return false;
-    await (await import("../cluster/up-run.ts")).useDefaultScheduler(muted(desk), place, name);
+    const { useDefaultScheduler } = await import("../../../../provision/index.ts");
+    const { createUpCallbacks } = await import("../cluster/up-output.ts");
+    await useDefaultScheduler(place, name, createUpCallbacks(muted(desk)));
     return true;
   });
 }

@@ -11,18 +11,10 @@ import {
   requireEmpty,
 } from "../../../../labs/engine/index.ts";
 import { labTable } from "../../../../labs/lab-table.ts";
-import {
-  clusterFileText,
-  clusterNames,
-  defaultSpec,
-  freePortBlock,
-  requireProgram,
-  withClusterLock,
-} from "../../../../provision/index.ts";
+import { clusterNames, defaultSpec, ensureUp, requireProgram } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../base/index.ts";
-import { runningFile } from "../cluster/cluster-file.ts";
 import { meantCluster, namedCluster } from "../cluster/place.ts";
-import { converge } from "../cluster/up-run.ts";
+import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import { type Desk, labOf, openCluster, pageOf, sessionOf, shellLines, told, unfinishedAfter } from "./desk.ts";
 import { labIn, requirePrograms } from "./lab-programs.ts";
 import { introPage, stepPage } from "./pages.ts";
@@ -81,16 +73,7 @@ async function readyCluster(desk: Desk, lab: Lab): Promise<string | null> {
   if (!lab.needs.cluster) return namedCluster(input);
   const names = await clusterNames(place);
   const name = namedCluster(input) ?? (names.length === 0 ? defaultSpec.name : await meantCluster(place, input));
-  const file = names.includes(name)
-    ? await runningFile(place, name)
-    : { text: clusterFileText({ ...defaultSpec, name, ports: await freePortBlock(place.runtime) }), source: null };
-  await withClusterLock(place, name, () =>
-    converge(context, place, name, file, {
-      args: {},
-      options: { yes: !names.includes(name), onlyNews: true },
-      rest: [],
-    }),
-  );
+  printUpResult(context, await ensureUp(place, name, createUpCallbacks(context)));
   const cluster = await openCluster(
     { ...desk, input: { ...input, options: { ...input.options, cluster: name } } },
     lab,

@@ -18,6 +18,7 @@ import {
 import { labTable } from "../../../../labs/lab-table.ts";
 import {
   clusterFileText,
+  converge,
   defaultSpec,
   freePortBlock,
   loadCluster,
@@ -28,7 +29,7 @@ import { exitCodes } from "../../../base/index.ts";
 import type { Text } from "../../../language/index.ts";
 import { removeCluster } from "../cluster/down.ts";
 import { namedCluster } from "../cluster/place.ts";
-import { converge } from "../cluster/up-run.ts";
+import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import { type Desk, killTopologies, labOf, muted, textsOf, told } from "./desk.ts";
 import { absentPrograms, labIn, requirePrograms } from "./lab-programs.ts";
 
@@ -114,8 +115,11 @@ async function writtenFaults(desk: Desk, labs: readonly Lab[]): Promise<string[]
 async function bringUp(desk: Desk, name: string): Promise<void> {
   const { place } = desk;
   const text = clusterFileText({ ...defaultSpec, name, ports: await freePortBlock(place.runtime) });
-  const unasked = { args: {}, options: { yes: true }, rest: [] };
-  await withClusterLock(place, name, () => converge(quiet(desk), place, name, { text, source: null }, unasked));
+  const callbacks = createUpCallbacks(quiet(desk));
+  const result = await withClusterLock(place, name, () =>
+    converge(place, name, { text, source: null }, { yes: true }, callbacks),
+  );
+  printUpResult(quiet(desk), result);
 }
 
 async function prove(desk: Desk, lab: Lab, name: string, onStage: (stage: StageReport) => void): Promise<boolean> {

@@ -1,11 +1,11 @@
 /** Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done. */
 
-import { getSoftware, getText, isThere, siteOf } from "../../../../provision/index.ts";
+import { converge, getSoftware, getText, isThere, siteOf } from "../../../../provision/index.ts";
 import { pause } from "../../../base/index.ts";
 import type { Text } from "../../../language/index.ts";
 import type { ClusterState } from "../../../state/index.ts";
 import { StepLines } from "../cluster/steps.ts";
-import { converge } from "../cluster/up-run.ts";
+import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import { interrupted, notGone, stillThere } from "./migrate-errors.ts";
 import { type Migration, openCluster } from "./migration.ts";
 import { softwareFor } from "./plan.ts";
@@ -18,9 +18,10 @@ type Step = (text: Text, work: () => Promise<unknown>) => Promise<void>;
 /** `running` is null if nimbus does not run. */
 export async function carryOut(migration: Migration, running: readonly RunningTopology[] | null): Promise<void> {
   const { context, place, name, layout, from, to, formerFile, clusterFile } = migration;
+  const callbacks = createUpCallbacks(context);
   // The hosts may have an older version of the program, which does not know all requests.
-  if (!siteOf(place, layout).isHere && from !== to && from === layout.spec.engine)
-    await converge(context, place, name, formerFile, { args: {}, options: { yes: true, onlyNews: true }, rest: [] });
+  if (siteOf(place, layout).installsProgram && from !== to && from === layout.spec.engine)
+    printUpResult(context, await converge(place, name, formerFile, { yes: true, skipIfUnchanged: true }, callbacks));
   await withSteps(migration, async (step) => {
     // Missing programs are downloaded first, while nothing is lost yet.
     for (const software of softwareFor(migration, running ?? []))
@@ -30,7 +31,7 @@ export async function carryOut(migration: Migration, running: readonly RunningTo
     if (running !== null) await leave(migration, running, step);
     await step(migrateText("daemons"), () => changeHands(migration));
   });
-  await converge(context, place, name, clusterFile, { args: {}, options: { yes: true }, rest: [] });
+  printUpResult(context, await converge(place, name, clusterFile, { yes: true }, callbacks));
   await withSteps(migration, (step) => comeBack(migration, step));
 }
 

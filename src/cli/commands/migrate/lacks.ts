@@ -45,9 +45,10 @@ export async function lackOf(migration: Migration, running: RunningTopology): Pr
 async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTopology): Promise<void> {
   const { place, layout, kept } = migration;
   const { fs } = place.runtime;
-  const facts = siteOf(place, layout).hasHosts
-    ? (await lookAtHosts(place, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
-    : [await javaFactsHere(place.runtime, [])];
+  const facts =
+    siteOf(place, layout).javaSource === "host"
+      ? (await lookAtHosts(place, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
+      : [await javaFactsHere(place.runtime, [])];
   const versions = facts.flatMap(({ java, usualJava = java }) =>
     typeof usualJava === "string" ? [] : [usualJava.version],
   );

@@ -6,20 +6,21 @@ import {
   copyOf,
   editClusterFile,
   engineThere,
+  fileToChange,
   layoutOf,
   loadCluster,
   type Place,
   parseClusterFile,
   prepareChange,
-  requireNewPorts,
+  runningFile,
   siteOf,
   withClusterLock,
 } from "../../../../provision/index.ts";
+import { requireOwnKeys } from "../../../doctor/preflight.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { fileToChange, runningFile } from "../cluster/cluster-file.ts";
 import { canAsk, confirm, needsYes, notAgreed } from "../cluster/confirm.ts";
 import { meantCluster, openPlace } from "../cluster/place.ts";
-import { requireFitHosts, requireOwnKeys } from "../cluster/preflight.ts";
+import { createUpCallbacks } from "../cluster/up-output.ts";
 import { badOption, wholeNumberOf } from "../option-values.ts";
 import { answer, commandSay, warn } from "../texts.ts";
 import { carryOut } from "./carry-out.ts";
@@ -47,8 +48,8 @@ async function migrate(migration: Migration, input: CommandInput): Promise<void>
   // Looks for problems on the new engine while the old one still runs.
   requireOwnKeys(wanted.spec, migration.clusterFile.source ?? "cluster.yaml");
   const prepared = await prepareChange(place, wanted.spec, copyOf(migration.clusterFile));
-  await requireFitHosts(context, place, prepared, migration.clusterFile.source ?? "cluster.yaml");
-  if (siteOf(place, layout).isHere) await requireNewPorts(place, layout, wanted);
+  await createUpCallbacks(context).preflight.check(place, prepared, migration.clusterFile.source ?? "cluster.yaml");
+  await siteOf(place, layout).requireNewPorts(wanted);
   const running = from === to ? null : await runningNow(migration);
   await requireRunnable(migration, running ?? []);
   const copy = await personsFile(migration);

@@ -47,7 +47,7 @@ async function inWordsOf(
       // Apache's daemons may have had another version, and nodes have no Maven.
       const version = workersStormOf(wanted.spec);
       const home = await stormHome(context, runtime, stormAsked(version, version));
-      if (!siteOf(place, wanted).isHere) await giveStorm(context, runtime, client, home, version);
+      if (!siteOf(place, wanted).sharesDownloads) await giveStorm(context, runtime, client, home, version);
     }
     // Storm 3 refuses a topology that names Storm 2. Each nimbus takes one without a version for its own.
     const { storm_version: _, ...anyVersion } = topology;

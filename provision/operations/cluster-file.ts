@@ -1,17 +1,13 @@
 /** Finds the text that describes a cluster, for `up`, `scale`, `reload` and all others that change it. */
-import { access, constants, readFile } from "node:fs/promises";
-import {
-  type ClusterFile,
-  clusterFileOf,
-  type Place,
-  type Plan,
-  parseClusterFile,
-  readCopy,
-} from "../../../../provision/index.ts";
+import { resolve } from "node:path";
+import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
+import { parseClusterFile } from "../cluster/read-cluster-file.ts";
+import type { Plan } from "../plan/actions.ts";
+import { clusterFileOf, type Place } from "../site/place.ts";
 
 /** Returns the file of the cluster as it runs, even if the person's own file has changed since. */
 export async function runningFile(place: Place, name: string): Promise<ClusterFile> {
-  return readCopy(await readFile(clusterFileOf(place, name), "utf8"));
+  return readCopy(await readText(place, clusterFileOf(place, name)));
 }
 
 /**
@@ -21,7 +17,7 @@ export async function runningFile(place: Place, name: string): Promise<ClusterFi
 export async function fileToChange(place: Place, name: string): Promise<ClusterFile> {
   const copy = await runningFile(place, name);
   if (copy.source === null) return copy;
-  const text = await readFile(copy.source, "utf8").catch(() => null);
+  const text = await readText(place, copy.source).catch(() => null);
   if (text === null) return { ...copy, source: null };
   const { name: named } = await parseClusterFile(text, copy.source);
   return named === name ? fileAt(place, name, copy.source, text) : { ...copy, source: null };
@@ -32,7 +28,7 @@ export async function fileAt(place: Place, name: string, path: string, text: str
   const source = await place.runtime.fs.realPath(path);
   if (source === null || source === (await place.runtime.fs.realPath(clusterFileOf(place, name))))
     return { text: readCopy(text).text, source: null };
-  const isOurs = await access(source, constants.W_OK).then(
+  const isOurs = await place.runtime.fs.checkWritable(source).then(
     () => true,
     () => false,
   );
@@ -40,9 +36,23 @@ export async function fileAt(place: Place, name: string, path: string, text: str
 }
 
 /** Adds to the plan that the person's own file is written, if it was edited. */
-export async function withSource(plan: Plan, { text, source, isEdited = false }: ClusterFile): Promise<Plan> {
+export async function withSource(
+  place: Place,
+  plan: Plan,
+  { text, source, isEdited = false }: ClusterFile,
+): Promise<Plan> {
   if (source === null || !isEdited) return plan;
-  const before = await readFile(source, "utf8");
+  const before = await readText(place, source);
   if (before === text) return plan;
   return { ...plan, actions: [{ kind: "file", path: source, text, before }, ...plan.actions] };
+}
+
+/** Returns the absolute path of cluster.yaml in the working directory. Null: there is none. */
+export async function findLocalClusterFile({ runtime }: Place): Promise<string | null> {
+  const path = resolve("cluster.yaml");
+  return (await runtime.fs.stat(path).catch(() => null)) === null ? null : path;
+}
+
+async function readText({ runtime }: Place, path: string): Promise<string> {
+  return Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
 }

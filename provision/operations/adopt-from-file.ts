@@ -1,20 +1,15 @@
 /** Lets commands work on a cluster on hosts that this machine knows only from a cluster.yaml. */
-import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import {
-  adoptCluster,
-  type ClusterFile,
-  clusterFileContent,
-  clusterNames,
-  editClusterFile,
-  type Place,
-  parseClusterFile,
-  withClusterLock,
-} from "../../../../provision/index.ts";
-import { isStormLabError } from "../../../base/index.ts";
-import type { CommandContext } from "../../command.ts";
-import { commandSay, warn } from "../texts.ts";
-import { fileAt, runningFile } from "./cluster-file.ts";
+import { isStormLabError } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
+import { editClusterFile } from "../cluster/edit-cluster-file.ts";
+import type { ClusterFile } from "../cluster/file-copy.ts";
+import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { clusterNames, type Place } from "../site/place.ts";
+import { adoptCluster } from "./adopt.ts";
+import { fileAt, findLocalClusterFile, runningFile } from "./cluster-file.ts";
+import { withClusterLock } from "./lock.ts";
 
 /**
  * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`. Without it, ./cluster.yaml
@@ -23,13 +18,14 @@ import { fileAt, runningFile } from "./cluster-file.ts";
 export async function adoptFromFile(place: Place, named: string | null, path: string | null): Promise<string | null> {
   const names = await clusterNames(place);
   const isSettled = named === null ? names.length > 0 : names.includes(named);
-  if (path === null && (isSettled || !existsSync("cluster.yaml"))) return null;
+  if (path === null && (isSettled || (await findLocalClusterFile(place)) === null)) return null;
   const file = resolve(path ?? "cluster.yaml");
   const text = await clusterFileContent(place.runtime, file);
   const spec = await parseClusterFile(text, path ?? "cluster.yaml");
-  if (path === null && (spec.target !== "ssh" || (named ?? spec.name) !== spec.name)) return null;
+  const { isShared } = getTraits(spec);
+  if (path === null && (!isShared || (named ?? spec.name) !== spec.name)) return null;
   const name = named ?? spec.name;
-  if (names.includes(name) || spec.target !== "ssh") return name;
+  if (names.includes(name) || !isShared) return name;
   const source = name === spec.name ? (await fileAt(place, name, file, text)).source : null;
   await withClusterLock(place, name, () => adoptCluster(place, { ...spec, name }, { source, allowsLostHosts: true }));
   return name;
@@ -37,15 +33,19 @@ export async function adoptFromFile(place: Place, named: string | null, path: st
 
 /** Returns the file with its hosts in the order of their nodes, and warns if they had another. The caller holds the lock. */
 export async function adoptBeforeUp(
-  context: CommandContext,
   place: Place,
   name: string,
   file: ClusterFile,
+  onWarning: (warning: Text) => void,
 ): Promise<ClusterFile> {
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
   const hosts = await adoptCluster(place, { ...spec, name }, { source: file.source, allowsLostHosts: false });
   if (hosts === null) return file;
-  warn(context, commandSay(context)("hostOrder", { hosts: hosts.map(({ host }) => host).join(", ") }));
+  const order = hosts.map(({ host }) => host).join(", ");
+  onWarning({
+    en: `the file has the hosts in another order than the running cluster. Each host keeps its node. The order is: ${order}`,
+    zh: `文件里主机的顺序和运行中的集群不同。每台主机仍是原来的节点。实际顺序是：${order}`,
+  });
   return { ...file, text: editClusterFile(file.text, ["hosts"], hosts) };
 }
 

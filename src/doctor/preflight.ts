@@ -5,27 +5,42 @@
 import {
   type ClusterLayout,
   type ClusterSpec,
+  getTraits,
   javaFactsHere,
   type Place,
+  type Preflight,
   type PreparedUp,
-  siteOf,
   stepsOf,
-} from "../../../../provision/index.ts";
-import { exitCodes, isStormLabError, StormLabError, shellWord } from "../../../base/index.ts";
-import { checkConf, forOwnEngine } from "../../../conf/index.ts";
-import type { ToldFinding } from "../../../doctor/index.ts";
-import type { Language, Text } from "../../../language/index.ts";
-import type { CommandContext } from "../../command.ts";
+} from "../../provision/index.ts";
+import { exitCodes, isStormLabError, StormLabError, shellWord } from "../base/index.ts";
+import { checkConf, forOwnEngine } from "../conf/index.ts";
+import type { Text } from "../language/index.ts";
+import type { Finding } from "./finding.ts";
+
+/** Most runs of `up` need no check, so the checks and their texts are loaded only when they are used. */
+const loadChecks = async () => ({
+  checkJava: (await import("./machine-checks.ts")).checkJava,
+  examineHosts: (await import("./examine-hosts.ts")).examineHosts,
+  tellFinding: (await import("./finding.ts")).tellFinding,
+});
+
+/** `onWarning` gets each finding that does not keep the cluster from working, with its code. */
+export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
+  return {
+    check: (place, prepared, file) => requireFitHosts(place, prepared, file, onWarning),
+    diagnose: throwWithCause,
+  };
+}
 
 /**
  * Throws the first problem that would make `up` fail, and warns about others. Hosts that already have all they need are not asked. `file`
  * is the cluster's file.
  */
-export async function requireFitHosts(
-  context: CommandContext,
+async function requireFitHosts(
   place: Place,
   { layout, plan }: PreparedUp,
   file: string,
+  onWarning: (code: string, what: Text) => void,
 ): Promise<void> {
   const steps = stepsOf(plan);
   if (steps.some(({ action }) => action.kind === "stop")) requireOwnKeys(layout.spec, file);
@@ -33,38 +48,29 @@ export async function requireFitHosts(
   const isNew = steps.some(
     ({ action: { kind } }) => kind === "install" || kind === "put" || (needsJava && kind === "stop"),
   );
-  const { hasHosts } = siteOf(place, layout);
-  if (!(hasHosts ? isNew : needsJava)) return;
-  const { checkJava, examineHosts, tellFinding } = await import("../../../doctor/index.ts");
-  const { findings, lost } = hasHosts
+  const checksHosts = getTraits(layout.spec).usesHostList;
+  if (!(checksHosts ? isNew : needsJava)) return;
+  const { checkJava, examineHosts, tellFinding } = await loadChecks();
+  const { findings, lost } = checksHosts
     ? await examineHosts(place, layout)
     : { findings: checkJava(await javaFactsHere(place.runtime, layout.software)), lost: [] };
   if (lost[0] !== undefined) throw lost[0].error;
   const errors = findings.filter(({ severity }) => severity === "error");
   const [first] = errors;
-  if (first !== undefined) throw unfit((language) => tellFinding(first, language), errors.length - 1, file);
-  const { globals, stdout } = context;
-  if (globals.output !== "text") return;
-  for (const finding of findings) {
-    const { code, what } = tellFinding(finding, globals.language);
-    stdout.write(`${stdout.style("yellow", globals.ascii ? "!" : "⚠")} ${code} ${what}\n`);
-  }
+  if (first !== undefined) throw await unfit(first, errors.length - 1, file);
+  for (const finding of findings)
+    onWarning(finding.code, { en: tellFinding(finding, "en").what, zh: tellFinding(finding, "zh").what });
 }
 
 /**
  * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that resolves its own name to
  * 127.0.1.1. Otherwise throws `error`.
  */
-export async function throwWithCause(
-  place: Place,
-  layout: ClusterLayout,
-  file: string,
-  error: unknown,
-): Promise<never> {
+async function throwWithCause(place: Place, layout: ClusterLayout, file: string, error: unknown): Promise<never> {
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
-  const { examineHosts, tellFinding } = await import("../../../doctor/index.ts");
+  const { examineHosts } = await loadChecks();
   const [first, ...others] = (await examineHosts(place, layout)).findings.filter(({ code }) => networkCodes.has(code));
-  throw first === undefined ? error : unfit((language) => tellFinding(first, language), others.length, file);
+  throw first === undefined ? error : await unfit(first, others.length, file);
 }
 
 /** The findings that keep running daemons from finding each other. */
@@ -82,13 +88,14 @@ export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): vo
 
 /** Checks the Java of this machine for Apache's programs. Throws SL-DOCTOR-JAVA and SL-DOCTOR-JAVA-OLD. */
 export async function requireJava({ runtime }: Place): Promise<void> {
-  const { checkJava, tellFinding } = await import("../../../doctor/index.ts");
+  const { checkJava } = await loadChecks();
   const [first] = checkJava(await javaFactsHere(runtime, []));
-  if (first !== undefined) throw unfit((language) => tellFinding(first, language), 0, "");
+  if (first !== undefined) throw await unfit(first, 0, "");
 }
 
-function unfit(told: (language: Language) => ToldFinding, others: number, file: string): StormLabError {
-  const [en, zh] = [told("en"), told("zh")];
+async function unfit(finding: Finding, others: number, file: string): Promise<StormLabError> {
+  const { tellFinding } = await loadChecks();
+  const [en, zh] = [tellFinding(finding, "en"), tellFinding(finding, "zh")];
   const both = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
   const { en: fix, zh: fixZh } = both("fix");
   const seeAll = `storm-lab doctor ${shellWord(file)}`;

@@ -1,0 +1,42 @@
+/**
+ * What the `target` of a cluster.yaml means for the cluster's layout and files. Code that runs before there is a `Site` reads these traits,
+ * and never the target's name. This code is pure.
+ */
+
+/** The values of `target` in cluster.yaml. */
+export type Target = "processes" | "containers" | "ssh";
+
+export interface TargetTraits {
+  /** True: all nodes share one machine, so their ports must differ. Their folders are in the cluster's folder, and `home` has no effect. */
+  readonly sharesMachine: boolean;
+  /** True: the nodes are the machines that `hosts` lists, in that order. Other machines can reach their ports. */
+  readonly usesHostList: boolean;
+  /** True: storm-lab makes the nodes' machines. They have everything that they need, and are removed as a whole, even when they are off. */
+  readonly createsMachines: boolean;
+  /** True: people on other machines may use and change the cluster, so its hosts know its state better than this machine does. */
+  readonly isShared: boolean;
+  /** True: a Prometheus server can run as a daemon of the cluster. */
+  readonly canRunPrometheus: boolean;
+}
+
+const traitsByTarget: Readonly<Record<Target, TargetTraits>> = {
+  processes: {
+    sharesMachine: true,
+    usesHostList: false,
+    createsMachines: false,
+    isShared: false,
+    canRunPrometheus: true,
+  },
+  containers: {
+    sharesMachine: false,
+    usesHostList: false,
+    createsMachines: true,
+    isShared: false,
+    canRunPrometheus: false,
+  },
+  ssh: { sharesMachine: false, usesHostList: true, createsMachines: false, isShared: true, canRunPrometheus: false },
+};
+
+export function getTraits({ target }: { readonly target: Target }): TargetTraits {
+  return traitsByTarget[target];
+}

@@ -1,0 +1,159 @@
+/** The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file, and calls `converge`. */
+import { dirname, resolve } from "node:path";
+import { schedulerFileOf } from "../../src/conf/index.ts";
+import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
+import { editClusterFile } from "../cluster/edit-cluster-file.ts";
+import type { ClusterFile } from "../cluster/file-copy.ts";
+import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { clusterFileText } from "../cluster/template.ts";
+import { clusterNames, type Place, requireCluster } from "../site/place.ts";
+import { fileAt, fileToChange, findLocalClusterFile, runningFile } from "./cluster-file.ts";
+import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
+import { freePortBlock } from "./free-ports.ts";
+import { withClusterLock } from "./lock.ts";
+
+const schedulerKey = ["storm", "storm.scheduler"];
+const defaultScheduler = "org.apache.storm.scheduler.DefaultScheduler";
+
+/** Which cluster is wanted. The optional values override its file, are checked like the file's own, and are written into it. */
+export interface ClusterRequest {
+  /** Null: the name in the file, or that of the only cluster. */
+  readonly name: string | null;
+  /** The path of the cluster's file. Null: ./cluster.yaml if no name is given, else the existing cluster's file, else the default. */
+  readonly file: string | null;
+  readonly pace?: string | undefined;
+  /** `free`: any free block of ports. */
+  readonly ports?: number | string | undefined;
+  readonly supervisors?: number | string | undefined;
+  readonly zooKeeperServers?: number | string | undefined;
+  /** The path of a scheduler's file, or `default` for Storm's. */
+  readonly scheduler?: string | undefined;
+  /** Adds the files for Prometheus. It is also started, if it is installed and the cluster can run it. */
+  readonly prometheus?: { readonly isInstalled: boolean } | undefined;
+}
+
+/** Creates the cluster, or changes it to what the request describes. See `converge` for the errors. */
+export async function up(
+  place: Place,
+  request: ClusterRequest,
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
+  const { name, file } = await resolveRequest(place, request);
+  const fileName = request.file ?? "cluster.yaml";
+  return withClusterLock(place, name, () => converge(place, name, file, { fileName, ...options }, callbacks));
+}
+
+/** Starts what is stopped in a cluster. If there is none of this name, it creates one of the default size on free ports. */
+export function ensureUp(place: Place, name: string, callbacks: UpCallbacks): Promise<UpResult> {
+  return withClusterLock(place, name, async () => {
+    const exists = (await clusterNames(place)).includes(name);
+    const file = exists
+      ? await runningFile(place, name)
+      : { text: clusterFileText({ ...defaultSpec, name, ports: await freePortBlock(place.runtime) }), source: null };
+    return converge(place, name, file, { yes: !exists, skipIfUnchanged: true }, callbacks);
+  });
+}
+
+/** Applies the edits in an existing cluster's file. Rejects with SL-CLUSTER-NONE. */
+export function reload(place: Place, name: string, options: UpOptions, callbacks: UpCallbacks): Promise<UpResult> {
+  return withExistingCluster(place, name, async () =>
+    converge(place, name, await fileToChange(place, name), options, callbacks),
+  );
+}
+
+/** Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`. Rejects with SL-CLUSTER-NONE. */
+export function upgrade(place: Place, name: string, options: UpOptions, callbacks: UpCallbacks): Promise<UpResult> {
+  return withExistingCluster(place, name, async () =>
+    converge(place, name, await runningFile(place, name), { ...options, upgrade: true }, callbacks),
+  );
+}
+
+const counts = {
+  supervisors: { path: ["supervisors", "count"], read: (spec) => spec.supervisors.count },
+  slots: { path: ["supervisors", "slots"], read: (spec) => spec.supervisors.slots },
+  zookeeper: { path: ["zookeeper", "servers"], read: (spec) => spec.zookeeper.servers },
+  nimbus: { path: ["nimbus", "count"], read: (spec) => spec.nimbus.count },
+  drpc: { path: ["drpc", "count"], read: (spec) => spec.drpc.count },
+  ui: { path: ["ui", "count"], read: (spec) => spec.ui.count },
+} satisfies Record<string, { readonly path: readonly string[]; readonly read: (spec: ClusterSpec) => number }>;
+
+export interface ScaleChange {
+  readonly role: keyof typeof counts;
+  readonly count: number;
+  /** True: `count` is added to the number in the file, and may be negative. False: it replaces that number. */
+  readonly isRelative: boolean;
+}
+
+/** Writes new counts into an existing cluster's file, and applies it. Rejects with SL-CLUSTER-NONE, and with the file's errors. */
+export function scale(
+  place: Place,
+  name: string,
+  changes: readonly ScaleChange[],
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
+  return withExistingCluster(place, name, async () => {
+    const file = await fileToChange(place, name);
+    const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
+    let { text } = file;
+    for (const { role, count, isRelative } of changes)
+      text = editClusterFile(text, counts[role].path, isRelative ? counts[role].read(spec) + count : count);
+    await parseClusterFile(text, null);
+    return converge(place, name, { ...file, text, isEdited: true }, options, callbacks);
+  });
+}
+
+/** Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`. */
+export function useDefaultScheduler(place: Place, name: string, callbacks: UpCallbacks): Promise<UpResult> {
+  const edit = ({ text }: ClusterFile) => editClusterFile(text, schedulerKey, defaultScheduler);
+  return withClusterLock(place, name, async () => {
+    const [running, own] = [await runningFile(place, name), await fileToChange(place, name)];
+    const result = await converge(place, name, { ...running, text: edit(running) }, { mayRestart: true }, callbacks);
+    if (own.source !== null) await place.runtime.fs.writeFile(own.source, Buffer.from(edit(own)));
+    return result;
+  });
+}
+
+async function withExistingCluster(place: Place, name: string, work: () => Promise<UpResult>): Promise<UpResult> {
+  await requireCluster(place, name);
+  return withClusterLock(place, name, work);
+}
+
+async function resolveRequest(place: Place, request: ClusterRequest): Promise<{ name: string; file: ClusterFile }> {
+  const { pace, ports, supervisors, zooKeeperServers, scheduler, prometheus } = request;
+  const base = await findClusterFile(place, request.name, request.file === null ? null : resolve(request.file));
+  const spec = await parseClusterFile(base.text, base.source ?? request.file ?? "cluster.yaml");
+  const name = request.name ?? spec.name;
+  const edits: Array<[readonly string[], unknown]> = [];
+  if (name !== spec.name) edits.push([["name"], name]);
+  if (pace !== undefined) edits.push([["pace"], pace]);
+  if (ports !== undefined) edits.push([["ports"], ports === "free" ? await freePortBlock(place.runtime) : ports]);
+  if (supervisors !== undefined) edits.push([counts.supervisors.path, supervisors]);
+  if (zooKeeperServers !== undefined) edits.push([counts.zookeeper.path, zooKeeperServers]);
+  if (scheduler !== undefined)
+    edits.push([schedulerKey, scheduler === "default" ? defaultScheduler : resolve(scheduler)]);
+  if (prometheus !== undefined)
+    edits.push([["prometheus"], getTraits(spec).canRunPrometheus && prometheus.isInstalled ? "server" : "file"]);
+  const text = edits.reduce((before, [path, value]) => editClusterFile(before, path, value), base.text);
+  await parseClusterFile(text, null);
+  return { name, file: edits.length === 0 ? base : { text, source: base.source, isEdited: true } };
+}
+
+async function findClusterFile(place: Place, named: string | null, path: string | null): Promise<ClusterFile> {
+  const file = path ?? (named === null ? await findLocalClusterFile(place) : null);
+  if (file !== null) {
+    const text = await clusterFileContent(place.runtime, file);
+    const { name, storm } = await parseClusterFile(text, String(path ?? "cluster.yaml"));
+    const meant = named === null || named === name ? await fileAt(place, name, file, text) : { text, source: null };
+    const scheduler = schedulerFileOf(storm);
+    if (meant.source !== null || scheduler === null) return meant;
+    // The cluster will not remember where a template was.
+    return { text: editClusterFile(meant.text, schedulerKey, resolve(dirname(file), scheduler)), source: null };
+  }
+  const names = await clusterNames(place);
+  const existing = named ?? (names.length === 1 ? (names[0] ?? null) : null);
+  if (existing !== null && names.includes(existing)) return fileToChange(place, existing);
+  return { text: clusterFileText(named === null ? defaultSpec : { ...defaultSpec, name: named }), source: null };
+}

@@ -1,0 +1,119 @@
+/** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `reload`, `upgrade` and `migrate` all end here. */
+import type { Text } from "../../src/language/index.ts";
+import { type ClusterFile, copyOf } from "../cluster/file-copy.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { endingsOf, type Plan, type PlanStep, stepsOf } from "../plan/actions.ts";
+import type { Place } from "../site/place.ts";
+import type { PreparedUp } from "../site/site.ts";
+import { adoptBeforeUp } from "./adopt-from-file.ts";
+import { withSource } from "./cluster-file.ts";
+import { removeOldHeartbeats } from "./old-heartbeats.ts";
+import { siteOf } from "./site-of.ts";
+import { prepareUp } from "./up.ts";
+
+export interface UpOptions {
+  /** True: only the plan is returned, and nothing is changed. Default: false. */
+  readonly dryRun?: boolean;
+  /** True: `confirmStops` is not called. Default: false. */
+  readonly yes?: boolean;
+  /** True: after a failure, processes and files stay as they are. Default: the steps are undone where the site can do that. */
+  readonly retain?: boolean;
+  /** True: daemons and workers restart with this version of the program, node by node. Default: false. */
+  readonly upgrade?: boolean;
+  /** True: a restart is never critical, even if others may use the cluster. Default: false. */
+  readonly mayRestart?: boolean;
+  /** True: if the plan is empty, the cluster is not verified and no progress is reported. Default: false. */
+  readonly skipIfUnchanged?: boolean;
+  /** The cluster's file as hints name it. Default: cluster.yaml. */
+  readonly fileName?: string;
+}
+
+/** The checks of the doctor, which `provision` cannot import. */
+export interface Preflight {
+  /** Rejects with the first problem that would make the plan fail. */
+  check(place: Place, prepared: PreparedUp, fileName: string): Promise<void>;
+  /** Rejects with the cause of `error` if it finds one, and otherwise with `error`. */
+  diagnose(place: Place, layout: ClusterLayout, fileName: string, error: unknown): Promise<never>;
+}
+
+export interface UpCallbacks {
+  /** Aborts the work; it then rejects with SL-UP-INTERRUPTED. */
+  readonly signal: AbortSignal;
+  readonly preflight: Preflight;
+  /**
+   * Called before a plan stops or deletes anything. It rejects to refuse; then nothing has changed. `critical` lists the steps that need
+   * consent even when nobody can be asked: deletions, and on a cluster that others may use, restarts too.
+   */
+  confirmStops(plan: Plan, critical: readonly Text[]): Promise<void>;
+  /** Called before the first step. */
+  onPlan(plan: Plan): void;
+  onStep(step: PlanStep): void;
+  /** Called after the last step, with the error if one has failed. */
+  onStepsEnd(error?: unknown): void;
+  onWarning(warning: Text | string): void;
+}
+
+export interface UpResult {
+  /** `planned`: it was a dry run. `skipped`: see `skipIfUnchanged`. `up`: the cluster works. */
+  readonly outcome: "planned" | "skipped" | "up";
+  readonly layout: ClusterLayout;
+  readonly plan: Plan;
+  readonly elapsedMs: number;
+}
+
+/**
+ * Changes only what differs from `wanted`, and waits until the cluster works. The caller holds the cluster's lock. Rejects with the errors
+ * of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
+ */
+export async function converge(
+  place: Place,
+  name: string,
+  wanted: ClusterFile,
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
+  const { upgrade = false, retain = false, fileName = "cluster.yaml" } = options;
+  const { signal, preflight, onStep, onWarning } = callbacks;
+  const { clock } = place.runtime;
+  const startedMs = clock.monotonicMs();
+  const file = await adoptBeforeUp(place, name, wanted, onWarning);
+  const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
+  const planned = await prepareUp(place, { ...spec, name }, copyOf(file), upgrade);
+  const prepared = { ...planned, plan: await withSource(place, planned.plan, file) };
+  const { layout, plan } = prepared;
+  const finish = (outcome: UpResult["outcome"]) => ({
+    outcome,
+    layout,
+    plan,
+    elapsedMs: clock.monotonicMs() - startedMs,
+  });
+  await preflight.check(place, prepared, fileName);
+  if (options.dryRun === true) return finish("planned");
+  const steps = stepsOf(plan);
+  if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
+  const site = siteOf(place, layout);
+  // Daemons that run need not work, and "is up" must be true.
+  if (steps.every(({ action }) => action.kind === "left"))
+    await site.verify(signal).catch((error: unknown) => preflight.diagnose(place, layout, fileName, error));
+  const { all, forGood } = endingsOf(plan);
+  if (options.yes !== true && all.length > 0) {
+    const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : forGood;
+    await callbacks.confirmStops(
+      plan,
+      critical.map(({ text }) => text),
+    );
+  }
+  callbacks.onPlan(plan);
+  try {
+    // In an upgrade the other nodes keep running.
+    await site.applyUp(prepared, { onStep, interrupted: signal, retain: retain || upgrade });
+  } catch (error) {
+    callbacks.onStepsEnd(error);
+    return preflight.diagnose(place, layout, fileName, error);
+  }
+  callbacks.onStepsEnd();
+  if (spec.engine === "apache-storm") await removeOldHeartbeats(place, layout, onWarning);
+  return finish("up");
+}

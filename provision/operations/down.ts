@@ -1,0 +1,75 @@
+/** Stops a cluster, or removes it with everything that belongs to it. */
+import { messageOf } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
+import { ownRootOf } from "../cluster/storm-yaml.ts";
+import type { Plan, PlanStep } from "../plan/actions.ts";
+import { loadCluster, type Place, requireCluster } from "../site/place.ts";
+import { adoptBeforeDown } from "./adopt-from-file.ts";
+import { withClusterLock } from "./lock.ts";
+import { siteToRemove } from "./site-of.ts";
+import { prepareClient, withClusterState } from "./stored-state.ts";
+
+export interface DownOptions {
+  /** True: only the processes end, and `up` can start them again. Default: false. */
+  readonly keepData?: boolean;
+  /** True: unreachable hosts are no error; what they have stays there. Default: false. */
+  readonly forget?: boolean;
+  /** True: only the plan is returned, and nothing is changed. Default: false. */
+  readonly dryRun?: boolean;
+  /** True: `confirmRemoval` is not called. Default: false. */
+  readonly yes?: boolean;
+}
+
+export interface DownCallbacks {
+  /** Called before data is deleted. It rejects to refuse; then nothing has changed. */
+  confirmRemoval(plan: Plan): Promise<void>;
+  /** Opens connections that outlive those to the cluster's hosts. Called only for a cluster whose ZooKeeper is not its own. */
+  openClientContext(): Place;
+  onStep(step: PlanStep): void;
+  /** Called after the last step, also when one has failed. */
+  onStepsEnd(): void;
+  onWarning(warning: Text | string): void;
+}
+
+const zooKeeperTimeoutMs = 10_000;
+
+/** Takes the cluster's lock, and returns the plan that was carried out. Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY and SL-HOST-LEFT. */
+export async function down(place: Place, name: string, options: DownOptions, callbacks: DownCallbacks): Promise<Plan> {
+  const { keepData = false, forget = false, dryRun = false, yes = false } = options;
+  await requireCluster(place, name);
+  return withClusterLock(place, name, async () => {
+    await adoptBeforeDown(place, name);
+    const site = await siteToRemove(place, name);
+    const plan = await site.planDown(keepData);
+    if (dryRun) return plan;
+    if (!keepData && !yes) await callbacks.confirmRemoval(plan);
+    const removeRoot = keepData ? null : await prepareRootRemoval(place, name, callbacks);
+    await site.applyDown(plan, { onStep: callbacks.onStep, forget }).finally(callbacks.onStepsEnd);
+    await removeRoot?.();
+    return plan;
+  });
+}
+
+/**
+ * Returns a function that deletes what the cluster has stored in a ZooKeeper that is not its own, and warns if that does not answer. The
+ * address is read now, while the cluster's files still exist. Null: there is nothing to delete.
+ */
+async function prepareRootRemoval(
+  place: Place,
+  name: string,
+  { openClientContext, onWarning }: DownCallbacks,
+): Promise<(() => Promise<void>) | null> {
+  const layout = await loadCluster(place, name).catch(() => null);
+  if (layout === null || layout.spec.zookeeper.existing.length === 0) return null;
+  const client = openClientContext();
+  const conf = await prepareClient(client, await loadCluster(client, name), onWarning);
+  const root = conf.text("storm.zookeeper.root");
+  // If a person has chosen the root, others may use it too.
+  if (root !== ownRootOf(name)) return null;
+  const warn = (error: unknown) =>
+    onWarning({
+      en: `what Storm keeps below ${root} in ZooKeeper is still there: ${messageOf(error)}`,
+      zh: `Storm 在 ZooKeeper 的 ${root} 下的内容还在：${messageOf(error)}`,
+    });
+  return () => withClusterState(client, conf, zooKeeperTimeoutMs, (state) => state.forgetRoot().catch(warn));
+}

@@ -1,0 +1,21 @@
+/** Finishes the change from Apache Storm 2 to 3, once no worker of Storm 2 runs on any node. */
+import { stormMajorIn } from "../apache/software.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { askAnyNimbus } from "../processes/ask-nimbus.ts";
+import type { Place } from "../site/place.ts";
+import { prepareClient, withClusterState } from "./stored-state.ts";
+
+/** Servers that have just started must elect a leader first, and Java's take longer. */
+const timeoutMs = 60_000;
+
+/** Does nothing on Storm 2. It runs after every `up`, so the next one makes up for one that has failed. */
+export async function removeOldHeartbeats(
+  place: Place,
+  layout: ClusterLayout,
+  onWarning: (warning: string) => void,
+): Promise<void> {
+  const leader = await askAnyNimbus(place.runtime, layout, (calls) => calls.getLeader());
+  if ((stormMajorIn(leader?.version ?? "") ?? 0) < 3) return;
+  const conf = await prepareClient(place, layout, onWarning);
+  await withClusterState(place, conf, timeoutMs, (state) => state.forgetOldBeats());
+}

@@ -1,0 +1,30 @@
+/** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
+import { memoryPlace, readStormConf, type StormConf } from "../../src/conf/index.ts";
+import type { ClusterState } from "../../src/state/index.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import type { Place } from "../site/place.ts";
+
+/** Reads the storm.yaml of the cluster's clients, and logs in to the jump host if the cluster is behind one. */
+export async function prepareClient(
+  place: Place,
+  { spec, clientYaml }: ClusterLayout,
+  onWarning: (warning: string) => void,
+): Promise<StormConf> {
+  const { conf, warnings } = await readStormConf(place.runtime, { file: clientYaml, candidates: [], overrides: [] });
+  for (const warning of warnings) onWarning(warning);
+  await place.hosts.enter(spec);
+  return conf;
+}
+
+/** Runs `work` and closes the connection. `timeoutMs`: how long to wait for a ZooKeeper that does not answer. */
+export async function withClusterState(
+  { runtime }: Place,
+  conf: StormConf,
+  timeoutMs: number,
+  work: (state: ClusterState) => Promise<unknown>,
+): Promise<void> {
+  // Few commands need this code.
+  const { openClusterState } = await import("../../src/state/index.ts");
+  const state = openClusterState(runtime, { ...memoryPlace(conf), patienceMs: timeoutMs });
+  await work(state).finally(() => state.close());
+}
