@@ -153,11 +153,15 @@ export const rooms: readonly Room[] = [
   },
   { path: "src/plot", mayImport: ["base", "language", "client", "tui"], doors: ["index.ts"] },
   { path: "provision/bundle", mayImport: ["base", "language", "provision"], doors: ["index.ts"] },
-  { path: "provision", mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc"], doors: ["index.ts"] },
+  {
+    path: "provision",
+    mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc", "state"],
+    doors: ["index.ts"],
+  },
   {
     path: "src/doctor",
     mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision"],
-    doors: ["index.ts"],
+    doors: ["index.ts", "preflight.ts"],
   },
   {
     path: "src/cli",
