@@ -2,6 +2,7 @@
 
 export { pause } from "../../src/base/index.ts";
 export { translateScheduling } from "../../src/language/index.ts";
+export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
 export { type JavaParts, javaEdit, javaFile, mavenBuild, withJava } from "./java-lab.ts";
 export type {
@@ -35,7 +36,10 @@ export { LineFile } from "./line-file.ts";
 export { findLabAt, type LabEvent, type LabProgress, noProgress, type Progress, progressAfter } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { labReport, reportHtml, reportMarkdown } from "./report.ts";
+export { healCluster, resetLab } from "./reset.ts";
 export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
+export { requireCapacity, startLab } from "./start.ts";
 export { stepWords } from "./step-words.ts";
 export { foreignImports, labFaults, proveLab, type StageReport } from "./verify.ts";
+export { lintLabs, verifyLabs } from "./verify-labs.ts";

@@ -207,7 +207,7 @@ export const rooms: readonly Room[] = [
   {
     path: "labs/engine",
     mayImport: ["base", "language", "conf", "client", "provision"],
-    doors: ["index.ts"],
+    doors: ["index.ts", "new-project.ts"],
   },
   { path: "labs/class", mayImport: ["base", "language", "engine"], doors: ["index.ts"] },
   { path: "labs/checker", mayImport: ["base", "language", "engine"], doors: ["index.ts"] },

@@ -1,14 +1,11 @@
 /** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is. */
-import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { packageFolder, shellWord } from "../../base/index.ts";
+import { packageFolder, realFileSystem, shellWord } from "../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { badOption } from "./option-values.ts";
 import { answer, commandSay } from "./texts.ts";
 
-/** The name that the projects have in `labs/projects`. */
-const nameThere = "word-count";
 /** What Maven takes. */
 const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
 
@@ -36,7 +33,11 @@ function project(language: "java" | "typescript", summary: CommandSpec["summary"
   };
 }
 
-async function writeProject(context: CommandContext, { args }: CommandInput, language: string): Promise<void> {
+async function writeProject(
+  context: CommandContext,
+  { args }: CommandInput,
+  language: "java" | "typescript",
+): Promise<void> {
   const name = String(args.name);
   if (!namePattern.test(name))
     throw badOption("<name>", name, {
@@ -44,12 +45,8 @@ async function writeProject(context: CommandContext, { args }: CommandInput, lan
       zh: "小写字母、数字、点、- 和 _，并以字母或数字开头",
     });
   await requireNewFile(name);
-  await cp(join(packageFolder(), "labs", "projects", language), name, { recursive: true });
-  for (const file of await readdir(name, { withFileTypes: true })) {
-    if (!file.isFile()) continue;
-    const path = join(name, file.name);
-    await writeFile(path, (await readFile(path, "utf8")).replaceAll(nameThere, name));
-  }
+  const { createProject } = await import("../../../labs/engine/new-project.ts");
+  await createProject(realFileSystem, join(packageFolder(), "labs"), language, name);
   const first = language === "java" ? "mvn package" : "storm-lab local topology.ts";
   const told = commandSay(context)("wroteProject", { folder: name });
   answer(context, { folder: name }, `${told}\n\n  cd ${shellWord(name)}\n  ${context.hint(first)}\n`);

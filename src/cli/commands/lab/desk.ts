@@ -1,10 +1,12 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
 import { join } from "node:path";
 import {
-  type ClusterLab,
+  findJavaLab,
+  findLab,
   findLabAt,
   type Lab,
   LabCluster,
+  type LabLanguage,
   LabSession,
   type LabTexts,
   ProgressFile,
@@ -17,6 +19,7 @@ import { type Say, speaker } from "../../../language/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { aliasFor, ownFile } from "../../shell.ts";
 import { meantCluster, namedCluster, openPlace } from "../cluster/place.ts";
+import { badOption } from "../option-values.ts";
 import { answer } from "../texts.ts";
 import type { Page } from "./pages.ts";
 import { type LabWord, labWords } from "./texts.ts";
@@ -43,18 +46,18 @@ export async function openDesk(context: CommandContext, input: CommandInput): Pr
 
 /** Throws SL-LAB-UNKNOWN. */
 export function labOf(word: string): Lab {
-  const found = labTable.find(({ id, number }) => id === word || String(number) === word);
-  if (found !== undefined) return found;
-  throw new StormLabError({
-    code: "SL-LAB-UNKNOWN",
-    what: { en: `there is no lab ${word}`, zh: `没有实验 ${word}` },
-    why: {
-      en: `the labs are: ${labTable.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
-      zh: `有这些实验：${labTable.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
-    },
-    hint: "storm-lab lab list",
-    exitCode: exitCodes.usage,
-  });
+  return findLab(labTable, word);
+}
+
+/** `language`: the value of --in. Throws SL-COMMAND-VALUE and SL-LAB-UNKNOWN. */
+export function labIn(lab: Lab, language: string): Lab {
+  return parseLabLanguage(language) === "java" ? findJavaLab(labTable, lab) : lab;
+}
+
+/** Throws SL-COMMAND-VALUE. */
+export function parseLabLanguage(value: string): LabLanguage {
+  if (value === "java" || value === "typescript") return value;
+  throw badOption("--in", value, { en: "java or typescript", zh: " java 或 typescript" });
 }
 
 /** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE. */
@@ -87,18 +90,6 @@ export async function openCluster({ context, input, place, file }: Desk, lab: La
   const own = file.progress.labs.get(lab.id)?.cluster ?? null;
   const name = namedCluster(input) ?? own ?? (await meantCluster(place, input));
   return new LabCluster(place, await loadCluster(place, name), context.interrupted);
-}
-
-/** Kills the topologies that the lab has put onto the cluster. Resolves with the names of those that ran. */
-export async function killTopologies({ topologies }: ClusterLab, cluster: LabCluster): Promise<string[]> {
-  const killed: string[] = [];
-  for (const name of topologies) {
-    const running = await cluster.topology(name);
-    if (running === null) continue;
-    await cluster.ui.act(`topology/${encodeURIComponent(running.id)}/kill/0`);
-    killed.push(name);
-  }
-  return killed;
 }
 
 export function textsOf({ runtime, root, file }: Desk, lab: Lab): Promise<LabTexts> {

@@ -1,7 +1,6 @@
 /** `storm-lab lab list|reset|undo|solution|report` shows where a student is, and offers ways back. */
 import {
-  type ClusterLab,
-  clearFolder,
+  healCluster,
   type LabCluster,
   type LabSession,
   labFiles,
@@ -10,17 +9,15 @@ import {
   movePorts,
   reportHtml,
   reportMarkdown,
+  resetLab,
 } from "../../../../labs/engine/index.ts";
 import { labTable } from "../../../../labs/lab-table.ts";
-import { healNetwork, healProcesses, siteOf } from "../../../../provision/index.ts";
-import { exitCodes, isStormLabError, StormLabError } from "../../../base/index.ts";
-import { hasSchedulerIn } from "../../../conf/index.ts";
+import { exitCodes, StormLabError } from "../../../base/index.ts";
 import { leftTable } from "../../../language/index.ts";
 import { actLines } from "./act-lines.ts";
 import {
   currentSession,
   type Desk,
-  killTopologies,
   labOf,
   muted,
   openCluster,
@@ -73,18 +70,14 @@ export async function runList(desk: Desk): Promise<void> {
 export async function runReset(desk: Desk): Promise<void> {
   const { say, input, runtime, root } = desk;
   const session = currentSession(desk);
-  const { lab, progress } = session;
   const isWhole = String(input.args.what ?? "step") === "lab";
-  const healed = await heal(desk, session);
-  const killed = isWhole ? await killOwn(desk, session) : [];
-  const { folder = "", move = 0 } = progress ?? {};
-  const schedulerRemoved = isWhole && (await removeScheduler(desk, session, folder));
-  const files = await labFiles(runtime, root, lab, "starter", move);
-  const added = isWhole ? await clearFolder(runtime, files, folder) : [];
-  const kept = [...added, ...(await layFiles(runtime, files, folder))];
-  if (isWhole) await session.resetLab();
-  else await session.resetStep();
-  const page = await pageOf(desk, lab);
+  const { healed, killed, schedulerRemoved, kept } = await resetLab(runtime, session, {
+    scope: isWhole ? "lab" : "step",
+    root,
+    openCluster: createClusterOpener(desk, session),
+    up: (await import("../cluster/up-output.ts")).createUpCallbacks(muted(desk)),
+  });
+  const page = await pageOf(desk, session.lab);
   const lines = [
     ...healed.map((what) => say("healed", { what })),
     ...killed.map((name) => say("killedTopology", { name })),
@@ -105,7 +98,8 @@ export async function runReset(desk: Desk): Promise<void> {
 /** Repairs what was broken on purpose. */
 export async function runUndo(desk: Desk): Promise<void> {
   const { say } = desk;
-  const healed = await heal(desk, currentSession(desk));
+  const session = currentSession(desk);
+  const healed = await healCluster(session.lab, createClusterOpener(desk, session));
   const text = healed.length === 0 ? say("nothingToHeal") : healed.map((what) => say("healed", { what })).join("\n");
   told(desk, `${text}\n`, { type: "lab-undo", healed });
 }
@@ -158,50 +152,8 @@ export async function runReport(desk: Desk): Promise<void> {
   told(desk, `${lines.join("\n")}\n`, { type: "lab-report", files: paths, kept });
 }
 
-/** Removes network faults, resumes paused processes, and starts daemons that do not run. Without a cluster there is nothing to repair. */
-function heal(desk: Desk, session: LabSession): Promise<string[]> {
-  return onCluster(desk, session, [], async ({ place, layout }) => {
-    const network = await healNetwork(place, layout, null);
-    const processes = await healProcesses(place, layout, await siteOf(place, layout).list());
-    return [...network.map(({ kind, a, b }) => `${kind} ${a.join()} ${b.join()}`), ...processes];
-  });
-}
-
-function killOwn(desk: Desk, session: LabSession): Promise<string[]> {
-  return onCluster(desk, session, [], (cluster, lab) =>
-    killTopologies(lab, cluster).catch((error: unknown) => {
-      if (isStormLabError(error, "SL-UI-AWAY")) return [];
-      throw error;
-    }),
-  );
-}
-
-/** Goes back to Storm's scheduler, if nimbus has one from the lab's folder. Any other scheduler is the user's own choice, and stays. */
-function removeScheduler(desk: Desk, session: LabSession, folder: string): Promise<boolean> {
-  return onCluster(desk, session, false, async ({ place, layout, name }) => {
-    const folders = [folder, (await desk.runtime.fs.realPath(folder)) ?? ""];
-    if (!folders.some((each) => hasSchedulerIn(layout.spec.storm, each))) return false;
-    const { useDefaultScheduler } = await import("../../../../provision/index.ts");
-    const { createUpCallbacks } = await import("../cluster/up-output.ts");
-    await useDefaultScheduler(place, name, createUpCallbacks(muted(desk)));
-    return true;
-  });
-}
-
-/** Returns `none` if the lab has no cluster. */
-async function onCluster<Result>(
-  desk: Desk,
-  { lab }: LabSession,
-  none: NoInfer<Result>,
-  work: (cluster: LabCluster, lab: ClusterLab) => Promise<Result>,
-): Promise<Result> {
-  if (lab.needs === null) return none;
-  try {
-    return await work(await openCluster(desk, lab), lab);
-  } catch (error) {
-    if (isStormLabError(error, "SL-CLUSTER-NONE")) return none;
-    throw error;
-  }
+function createClusterOpener(desk: Desk, { lab }: LabSession): () => Promise<LabCluster> {
+  return () => openCluster(desk, lab);
 }
 
 function tooEarly(): StormLabError {
