@@ -9,10 +9,10 @@ import type { Host, ProgramFile } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/base/index.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
-export { getSoftware, isThere } from "./apache/get-software.ts";
-export { type JavaFacts, javaFactsHere, javaHere, javaMin } from "./apache/java.ts";
-export { javaOfNode } from "./apache/java-of-node.ts";
+export { getSoftware, install, isThere } from "./apache/get-software.ts";
+export { type Java, type JavaFacts, javaFactsHere, javaHere, javaMin } from "./apache/java.ts";
 export { jarProcess, stormProcess, zooKeeperProcess } from "./apache/java-words.ts";
+export { submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,
   type ArtifactRepository,
@@ -22,7 +22,6 @@ export {
   projectFile,
 } from "./apache/maven.ts";
 export { packSoftware, unpackSoftware } from "./apache/pack.ts";
-export { launcherClass, writeLauncher, writeSubmitterLogging } from "./apache/shared-files.ts";
 export {
   type ApacheSoftware,
   apacheStormVersion,

@@ -19,7 +19,6 @@ export {
 } from "./errors.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
 export { FrameCutter } from "./frame-cutter.ts";
-export { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 export type { LogLine, LogSink } from "./log.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";

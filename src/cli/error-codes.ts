@@ -78,46 +78,6 @@ export const cliErrorCodes: ErrorCodes = {
     hint: "Use the file as it is, or name another one with --file.",
     zh: { meaning: "init 要写的文件已经存在。", hint: "直接使用它，或用 --file 换一个文件名。" },
   },
-  "SL-TOPOLOGY-NAME-TAKEN": {
-    meaning: "A topology of this name runs on the cluster, or the name has characters that Storm does not allow.",
-    hint: "Submit under another name with --name; or kill the old one, if it is yours.",
-    zh: {
-      meaning: "集群上已经有同名的 topology 在运行，或名字里有 Storm 不允许的字符。",
-      hint: "用 --name 换个名字提交；如果旧的 topology 是你的，也可以先终止它。",
-    },
-  },
-  "SL-JAR-CLASS": {
-    meaning: "The command names no class that submits the topology, or the jar does not have that class.",
-    hint: "Write the class's full name after the jar: storm-lab submit APP.jar org.example.WordCountTopology.",
-    zh: {
-      meaning: "没有指定提交 topology 的主类，或 jar 里没有这个类。",
-      hint: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
-    },
-  },
-  "SL-JAR-STORM": {
-    meaning: "A jar contains Apache Storm's own classes. Workers have them already, and two copies conflict.",
-    hint: "Set Storm's scope to `provided` in pom.xml, and build the jar again.",
-    zh: {
-      meaning: "jar 里包含 Apache Storm 自己的类。worker 已有这些类，两份会冲突。",
-      hint: "在 pom.xml 里把 Storm 的 scope 写成 provided，再重新构建 jar。",
-    },
-  },
-  "SL-JAR-JAVA": {
-    meaning: "A jar was compiled for a newer Java than this machine or a node has.",
-    hint: "Set maven.compiler.release in pom.xml to the older Java and build the jar again, or install the newer Java.",
-    zh: {
-      meaning: "编译 jar 所用的 Java 版本比本机或节点上的新。",
-      hint: "把 pom.xml 里的 maven.compiler.release 设为较旧的版本并重新构建 jar，或安装较新的 Java。",
-    },
-  },
-  "SL-JAR-FAILED": {
-    meaning: "A Java program ended with an error. The message of Java tells why.",
-    hint: "Correct the program, or write its arguments after its class.",
-    zh: {
-      meaning: "Java 程序出错退出了，原因见 Java 的输出。",
-      hint: "改正程序，或在类名后面写上它需要的参数。",
-    },
-  },
   "SL-PLOT-NOTHING": {
     meaning: "The ui daemon has no curves of this topology. It keeps them for an hour, in its memory.",
     hint: "Check the name with `storm-lab list`. A new topology needs some seconds until its workers report numbers.",
@@ -222,15 +182,6 @@ export const cliErrorCodes: ErrorCodes = {
         "storm-lab 可以由 Node 20 及以上启动，但要在 Node 24 或更新的版本上运行；在 Linux（glibc）和 macOS 上 npm 会把它一起装上。" +
         "现在找不到它：安装时跳过了可选依赖，或没有适合本平台的包。",
       hint: "用 npm ci --include=optional 重新安装，或自行安装 Node 24 或更新的版本。",
-    },
-  },
-  "SL-APACHE-JAVA": {
-    meaning:
-      "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
-    hint: "Install Java 17, or set JAVA_HOME.",
-    zh: {
-      meaning: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
-      hint: "安装 Java 17，或设置 JAVA_HOME。",
     },
   },
   "SL-MIGRATE-INTERRUPTED": {

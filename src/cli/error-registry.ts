@@ -13,6 +13,7 @@ import { drpcErrorCodes } from "../drpc/error-codes.ts";
 import { executorErrorCodes } from "../executor/error-codes.ts";
 import { fluxErrorCodes } from "../flux/error-codes.ts";
 import { httpErrorCodes } from "../http/error-codes.ts";
+import { javaErrorCodes } from "../java/error-codes.ts";
 import type { Language } from "../language/index.ts";
 import { localErrorCodes } from "../local/error-codes.ts";
 import { childErrorCodes } from "../multilang/child/error-codes.ts";
@@ -23,6 +24,7 @@ import { scheduleErrorCodes } from "../schedule/error-codes.ts";
 import { simulateErrorCodes } from "../simulate/error-codes.ts";
 import { stateErrorCodes } from "../state/error-codes.ts";
 import { statefulErrorCodes } from "../stateful/error-codes.ts";
+import { submitErrorCodes } from "../submit/error-codes.ts";
 import { supervisorErrorCodes } from "../supervisor/error-codes.ts";
 import { topologyErrorCodes } from "../topology/error-codes.ts";
 import { transportErrorCodes } from "../transport/error-codes.ts";
@@ -49,6 +51,8 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     executorErrorCodes,
     fluxErrorCodes,
     httpErrorCodes,
+    javaErrorCodes,
+    submitErrorCodes,
     multilangErrorCodes,
     transportErrorCodes,
     uiErrorCodes,

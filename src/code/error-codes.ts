@@ -80,14 +80,6 @@ export const codeErrorCodes: ErrorCodes = {
       hint: "解决它指出的问题；没有集群时：npx storm-lab local FILE。",
     },
   },
-  "SL-JAR": {
-    meaning: "The file is not a jar, or it is damaged.",
-    hint: "Build it again, for example with `mvn package`, and give the path of the jar.",
-    zh: {
-      meaning: "指定的文件不是 jar，或已经损坏。",
-      hint: "重新构建它（例如 mvn package），再指定 jar 的路径。",
-    },
-  },
   "SL-TOPOLOGY-FOREIGN": {
     meaning:
       "A topology without Java components uses a grouping written in Java, or a command that cannot read Java topologies got one.",

@@ -1,10 +1,10 @@
 /** Brings an author's code from a file to the workers. */
 
-export { classesInJar, type JarClasses } from "./archive/jar-classes.ts";
 export { type PackedCode, packCode } from "./archive/pack.ts";
 export { readArchive } from "./archive/read-archive.ts";
 export { unpackCode, unpackZip } from "./archive/unpack.ts";
 export { checkForApacheStorm, type Feature, features, lessOnApacheStorm } from "./engines.ts";
+export { authorExit } from "./errors/author-exit.ts";
 export { authorFrames, metBy } from "./errors/author-frames.ts";
 export { slipHint } from "./errors/slips.ts";
 export { defineTopology, openModule } from "./load/author-module.ts";

@@ -5,6 +5,7 @@
 import { exitCodes, messageOf, must, type Runtime, StormLabError } from "../base/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
 import { type MappedBlob, mappedBlobs } from "../conf/index.ts";
+import { dependenciesFolder } from "../java/worker/index.ts";
 import { BlobChecksum, newUuid } from "../state/index.ts";
 import { gzipThrift, StormTopology } from "../wire/thrift/index.ts";
 import { type FileTools, placeBlob } from "./topology-blobs.ts";
@@ -17,8 +18,6 @@ export type Unpack = (runtime: Runtime, archive: Uint8Array, directory: string) 
 const files = ["stormjar.jar", "stormcode.ser", "stormconf.ser"] as const;
 /** The files that a rebalance may change. */
 const changing = ["stormcode.ser", "stormconf.ser"] as const;
-/** The folder for the jars that a Java topology needs besides its own. */
-export const dependenciesFolder = "dependencies";
 /** Nimbus limits the size of a topology's archive to less than this. */
 const blobBytesMax = 1024 * 1024 * 1024;
 

@@ -3,9 +3,9 @@
  * and calls the old address for ever. Source: the netty Client of Storm 2.8. Workers of storm-lab connect again by themselves.
  */
 import type { Runtime, Timer } from "../base/index.ts";
+import { javaComponents } from "../java/worker/index.ts";
 import type { Assignment } from "../wire/thrift/index.ts";
 import type { CodeStore } from "./code-store.ts";
-import { javaComponents } from "./java-worker.ts";
 import type { SlotWorker } from "./slot-state.ts";
 import type { WorkerLauncher } from "./worker-launcher.ts";
 

@@ -1,5 +1,6 @@
 /** Finds out why a Java worker has ended before its components started. Storm's worker writes that only into its log. */
-import { type FileSystem, formatJavaException, readJavaException } from "../base/index.ts";
+import type { FileSystem } from "../base/index.ts";
+import { formatJavaException, readJavaException } from "../java/java-exception.ts";
 
 /** A worker logs its configuration first. The error comes within this much. */
 const readBytesMax = 512 * 1024;

@@ -4,6 +4,7 @@ import { listenHost, messageOf, RunningClock, type Runtime, type StormLabError, 
 import { NimbusClient } from "../client/index.ts";
 import { memoryPlace, type StormConf } from "../conf/index.ts";
 import { servePages } from "../http/index.ts";
+import type { JavaOfNode } from "../java/worker/index.ts";
 import { metricsPage } from "../metrics/index.ts";
 import { serveThrift, type ThriftServer } from "../rpc/index.ts";
 import {
@@ -27,12 +28,12 @@ import {
 import { assignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
 import { JavaRoutes } from "./java-routes.ts";
-import type { JavaOfNode } from "./java-worker.ts";
 import { NodeHealth } from "./node-health.ts";
 import { type SupervisorSettings, supervisorSettings } from "./settings.ts";
 import { Slot, type SlotParts } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
 import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
+import type { FileTools } from "./topology-blobs.ts";
 import { WorkerBeats } from "./worker-beats.ts";
 import { WorkerFiles } from "./worker-files.ts";
 import { WorkerLauncher } from "./worker-launcher.ts";
@@ -46,7 +47,7 @@ export interface SupervisorOptions {
   readonly workerArgs: readonly string[];
   readonly unpack: Unpack;
   /** Absent: this node runs no Java topologies. */
-  readonly java?: JavaOfNode;
+  readonly java?: JavaOfNode & FileTools;
 }
 
 export interface RunningDaemon {

@@ -2,9 +2,6 @@
 import { resolve } from "node:path";
 import { type Child, must, type Runtime, writeJson } from "../base/index.ts";
 import { mappedBlobs, type StormConf } from "../conf/index.ts";
-import { type ClusterState, type LocalState, newUuid } from "../state/index.ts";
-import { type LocalAssignment, LSApprovedWorkers } from "../wire/thrift/index.ts";
-import type { CodeStore } from "./code-store.ts";
 import {
   type JavaOfNode,
   type JavaPrograms,
@@ -13,7 +10,10 @@ import {
   javaComponents,
   javaWorkerConf,
   loginOf,
-} from "./java-worker.ts";
+} from "../java/worker/index.ts";
+import { type ClusterState, type LocalState, newUuid } from "../state/index.ts";
+import { type LocalAssignment, LSApprovedWorkers } from "../wire/thrift/index.ts";
+import type { CodeStore } from "./code-store.ts";
 import { watchStart } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 import { javaShutdownSecs, type WorkerFiles, type WorkerPid } from "./worker-files.ts";

@@ -63,8 +63,8 @@ export const localCommand: CommandSpec = {
   run: async (context, input) => {
     const file = String(input.args.file);
     if (file.endsWith(".jar")) {
-      const { localJar } = await import("./java/local-jar.ts");
-      return localJar(context, input, file);
+      const { runLocalJar } = await import("./local/local-jar.ts");
+      return runLocalJar(context, file, input.rest);
     }
     const { runLocal } = await import("./local/run-local.ts");
     const workers = wholeNumber("--workers", input.options.workers, 1, workersMax);

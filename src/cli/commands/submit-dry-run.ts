@@ -2,16 +2,10 @@
 import { visibleText, writeJson } from "../../base/index.ts";
 import { leftTable } from "../../language/index.ts";
 import { inFlowOrder } from "../../local/index.ts";
-import type { ComponentSpec, Conf, InputSpec, TopologyDescription } from "../../topology/index.ts";
+import type { DryRun } from "../../submit/index.ts";
+import type { ComponentSpec, InputSpec } from "../../topology/index.ts";
 import type { CommandContext } from "../command.ts";
 import { commandSay } from "./texts.ts";
-
-export interface DryRun {
-  readonly name: string;
-  readonly conf: Conf;
-  readonly description: TopologyDescription;
-  readonly codeBytes: number;
-}
 
 export function tellDryRun(context: CommandContext, { name, conf, description, codeBytes }: DryRun): void {
   const { globals, stdout } = context;

@@ -23,7 +23,7 @@ export const supervisorCommand: CommandSpec = {
     const [{ startSupervisor }, { isSecretKey }, { javaOfNode }] = await Promise.all([
       import("../../supervisor/index.ts"),
       import("../../conf/index.ts"),
-      import("../../../provision/index.ts"),
+      import("../../java/daemon/index.ts"),
     ]);
     return runDaemon(context, input, "supervisor", (runtime, conf) =>
       startSupervisor({

@@ -32,7 +32,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const [{ ClusterWorker, WorkerLog }, { zeromqLinks }, { authorExit }] = await Promise.all([
     import("../../worker/cluster/index.ts"),
     import("../../transport/index.ts"),
-    import("./local/author-exit.ts"),
+    import("../../code/index.ts"),
   ]);
   const { storm_id: topologyId, node, worker_id: workerId } = input.args as Readonly<Record<string, string>>;
   const port = wholeNumber("port", input.args.port, 1, 65_535);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { projectFile } from "../../../provision/index.ts";
-import { artifactsOptions } from "../../../src/cli/commands/java/artifacts.ts";
+import { artifactsOptions } from "../../../src/cli/commands/jar-options.ts";
 
 describe("--artifacts", () => {
   it("names artifacts, and what shall not come along", () => {

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
-import { javaOfNode } from "../../../provision/index.ts";
 import { realRuntime } from "../../../src/base/index.ts";
+import { javaOfNode } from "../../../src/java/daemon/index.ts";
 import { placeBlob } from "../../../src/supervisor/topology-blobs.ts";
 import { temporaryDirectory } from "../../kit/index.ts";
 

@@ -21,6 +21,7 @@ import { type NimbusCalls, NimbusClient } from "../../../client/index.ts";
 import { parseStormYaml, StormConf } from "../../../conf/index.ts";
 import { leftTable } from "../../../language/index.ts";
 import { inFlowOrder } from "../../../local/index.ts";
+import { type SubmittedFromFile, submitFile } from "../../../submit/index.ts";
 import { type Answers, fileOf, freeName, newDraft } from "../../../tui/wizard/index.ts";
 import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../worker/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
@@ -28,7 +29,7 @@ import { aliasFor, ownFile } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
 import { progressLine } from "../local/report-text.ts";
 import { endRun } from "../local/screen.ts";
-import { type Submitted, submitFile } from "../submit-run.ts";
+import { printSubmitEvent } from "../submit-output.ts";
 import { commandSay, tellPerson } from "../texts.ts";
 import { runningFile } from "./cluster-file.ts";
 import { removeCluster } from "./down.ts";
@@ -136,9 +137,12 @@ async function count(context: CommandContext, place: Place, name: string, input:
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
   // The topologies of a user's file have names that are known only after the submit.
   const names = input.args.file === undefined ? { name: freeName(others, usualTopology) } : {};
-  const options = { conf: [`${runKey}=${run}`], ...names };
+  const source = { path: file, args: input.rest, workingDirectory: process.cwd() };
   try {
-    const [submitted] = await submitFile({ context, options, runtime, client, cluster: name }, file, input.rest);
+    const [submitted] = await submitFile(
+      { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, name, event) },
+      { ...source, ...names, conf: { [runKey]: run }, executable: place.executable },
+    );
     if (submitted?.info == null) throw notWatchable(file);
     if (submitted.info.executors.length === 0 && !context.interrupted.aborted) throw noSlots(submitted.name, name);
     await watch(context, place, layout, submitted, submitted.info.id);
@@ -195,7 +199,7 @@ async function watch(
   context: CommandContext,
   place: Place,
   layout: ClusterLayout,
-  submitted: Submitted,
+  submitted: SubmittedFromFile,
   topologyId: string,
 ): Promise<void> {
   const { runtime } = place;

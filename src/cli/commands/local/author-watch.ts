@@ -3,10 +3,10 @@
  * these are shown as the author's, and do not damage the screen or the result.
  */
 import { exitCodes, type StormLabError } from "../../../base/index.ts";
+import { authorExit } from "../../../code/index.ts";
 import { uncaughtError } from "../../../worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
-import { authorExit } from "./author-exit.ts";
 
 export class AuthorWatch<Run extends { fail(error: StormLabError): void }> {
   /** Rejects with an error that came before there was a `run`. */

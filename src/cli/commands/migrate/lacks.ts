@@ -1,11 +1,11 @@
 /** Asks everything that the other engine will ask of a topology, while the old engine still runs it. */
 import { javaFactsHere, javaMin, lookAtHosts, siteOf } from "../../../../provision/index.ts";
 import { exitCodes, isStormLabError, StormLabError } from "../../../base/index.ts";
-import { checkForApacheStorm, classesInJar, topologyFromThrift } from "../../../code/index.ts";
+import { checkForApacheStorm, topologyFromThrift } from "../../../code/index.ts";
 import { checkConf, forOwnEngine, StormConf } from "../../../conf/index.ts";
+import { classesInJar, requireBytecode } from "../../../java/index.ts";
 import { validateTopology } from "../../../nimbus/index.ts";
 import { InvalidTopologyException, isJavaTopology } from "../../../wire/thrift/index.ts";
-import { requireBytecode } from "../java/bytecode.ts";
 import { type Migration, openCluster } from "./migration.ts";
 import { contentOf, type RunningTopology } from "./running.ts";
 

@@ -2,10 +2,12 @@
 import { siteOf, workersStormOf } from "../../../../provision/index.ts";
 import { keepBlob, type NimbusClient, uploadFile } from "../../../client/index.ts";
 import { jsonConf, readArchive, topologyFromThrift, topologyToThrift } from "../../../code/index.ts";
+import { installStorm, type JavaEvent, resolveStorm, uploadStorm } from "../../../java/index.ts";
+import { createZooKeeperAuth, prepareForApacheStorm } from "../../../submit/apache.ts";
+import { type SubmitEvent, waitForAssignment } from "../../../submit/index.ts";
 import { isJavaTopology } from "../../../wire/thrift/index.ts";
-import { giveStorm, stormAsked, stormHome } from "../java/storm-home.ts";
-import { forApacheStorm, proofOfWorkers } from "../submit-to-apache.ts";
-import { placed } from "../submitted.ts";
+import { printJavaEvent } from "../java-output.ts";
+import { printSubmitEvent } from "../submit-output.ts";
 import type { KeptTopology } from "./kept.ts";
 import type { Migration } from "./migration.ts";
 
@@ -31,7 +33,7 @@ export async function submitAgain(migration: Migration, client: NimbusClient, na
     await client.calls.submitTopologyWithOpts({ name, uploadedJarLocation, ...sent, options });
   }
   await kept.dropTopology(name);
-  if (isFree) await placed(context, runtime, client, name);
+  if (isFree) await waitForAssignment({ runtime, client, signal: context.interrupted }, name);
 }
 
 async function inWordsOf(
@@ -41,22 +43,35 @@ async function inWordsOf(
 ) {
   const { archive, conf, topology } = kept;
   const { runtime } = place;
-  const doing = { context, options: {}, runtime, client, cluster };
   if (isJavaTopology(topology)) {
     if (to === "storm-lab") {
       // Apache's daemons may have had another version, and nodes have no Maven.
       const version = workersStormOf(wanted.spec);
-      const home = await stormHome(context, runtime, stormAsked(version, version));
-      if (!siteOf(place, wanted).isHere) await giveStorm(context, runtime, client, home, version);
+      const java = {
+        runtime,
+        labHome: place.home,
+        onEvent: (event: JavaEvent) => printJavaEvent(context, cluster, event),
+      };
+      const { home } = await installStorm(java, resolveStorm(place.home, version));
+      if (!siteOf(place, wanted).isHere) await uploadStorm(java, client, home, version);
     }
     // Storm 3 refuses a topology that names Storm 2. Each nimbus takes one without a version for its own.
     const { storm_version: _, ...anyVersion } = topology;
     // Storm's own client sends the proof to both engines.
-    return { topology: anyVersion, jsonConf: jsonConf({ ...proofOfWorkers(doing), ...conf }, "the topology's conf") };
+    return {
+      topology: anyVersion,
+      jsonConf: jsonConf({ ...createZooKeeperAuth({ runtime, client }), ...conf }, "the topology's conf"),
+    };
   }
   const description = topologyFromThrift(topology);
   const packed = await readArchive(archive);
   if (to === "storm-lab")
     return { topology: topologyToThrift(description, packed.entry), jsonConf: jsonConf(conf, "the topology's conf") };
-  return forApacheStorm(doing, { description, packed, conf }, () => {});
+  const onEvent = (event: SubmitEvent) => {
+    if (event.type !== "uploadProgress") printSubmitEvent(context, cluster, event);
+  };
+  return prepareForApacheStorm(
+    { runtime, client, onEvent },
+    { description, packed, conf, executable: place.executable },
+  );
 }

@@ -1,0 +1,103 @@
+/**
+ * Reads the options of `submit` that concern jars. `--artifacts` and `--artifactRepositories` have the form of `storm jar`. Source: Storm's
+ * `bin/storm.py` and AetherUtils, 2.8.
+ */
+import { basename } from "node:path";
+import type { Artifact, ArtifactRepository } from "../../../provision/index.ts";
+import { exitCodes, StormLabError } from "../../base/index.ts";
+import type { CommandInput } from "../command.ts";
+import { badOption } from "./option-values.ts";
+
+export interface ArtifactsOptions {
+  readonly artifacts: readonly Artifact[];
+  readonly repositories: readonly ArtifactRepository[];
+}
+
+/** Options and their flags. The names are those of CommandInput. */
+const forJarsAlone = {
+  stormHome: "--storm-home",
+  jars: "--jars",
+  artifacts: "--artifacts",
+  artifactRepositories: "--artifactRepositories",
+} as const;
+
+/** Throws SL-COMMAND-VALUE for an option that works only with a jar. */
+export function refuseJarsOptions(options: Readonly<Record<string, unknown>>, file: string): void {
+  for (const [option, flag] of Object.entries(forJarsAlone)) {
+    if (options[option] === undefined) continue;
+    throw new StormLabError({
+      code: "SL-COMMAND-VALUE",
+      what: { en: `${flag} works only with a jar`, zh: `${flag} 只用于 jar` },
+      why: { en: `${basename(file)} is not a Java topology`, zh: `${basename(file)} 不是 Java topology` },
+      hint: {
+        en: "leave it out; submit uploads the imports of a TypeScript topology and its folder resources/",
+        zh: "去掉它；TypeScript topology 导入的文件和 resources/ 文件夹会随它一起上传",
+      },
+      exitCode: exitCodes.usage,
+    });
+  }
+}
+
+/** `option` is a name of CommandInput. */
+export function notForJars(option: string): StormLabError {
+  const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  return new StormLabError({
+    code: "SL-COMMAND-VALUE",
+    what: { en: `${flag} does not work with a jar`, zh: `${flag} 对 jar 不起作用` },
+    why: {
+      en: "the Java program in it names its topology and submits it by itself",
+      zh: "jar 里的 Java 程序自己给 topology 取名并提交",
+    },
+    hint: {
+      en: `leave it out; if it is an option of your program, write it at the end, after two dashes: -- ${flag}`,
+      zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：-- ${flag}`,
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Throws SL-COMMAND-VALUE. */
+export function artifactsOptions({ artifacts, artifactRepositories }: CommandInput["options"]): ArtifactsOptions {
+  return {
+    artifacts: wordsOf(artifacts).map(artifactOf),
+    repositories: wordsOf(artifactRepositories).map(repositoryOf),
+  };
+}
+
+function wordsOf(option: unknown): string[] {
+  return String(option ?? "")
+    .split(",")
+    .map((word) => word.trim())
+    .filter((word) => word !== "");
+}
+
+const name = "[\\w.-]+";
+const coordinates = new RegExp(
+  `^(?<group>${name}):(?<artifact>${name})(?::(?<type>${name})(?::(?<classifier>${name}))?)?:(?<version>${name})$`,
+);
+const exclusion = /^(?<group>[\w.*-]+)(?::(?<artifact>[\w.*-]+))?$/;
+
+function artifactOf(word: string): Artifact {
+  const [one = "", ...excluded] = word.split("^");
+  const { group, artifact, type, classifier, version } = coordinates.exec(one)?.groups ?? {};
+  const without = excluded.map((text) => exclusion.exec(text)?.groups ?? {});
+  if (
+    group === undefined ||
+    artifact === undefined ||
+    version === undefined ||
+    without.some((parts) => parts.group === undefined)
+  )
+    throw badOption("--artifacts", word, "GROUP:ARTIFACT:VERSION, then ^GROUP:ARTIFACT for each dependency to exclude");
+  return {
+    ...{ group, artifact, version },
+    ...(type === undefined ? {} : { type }),
+    ...(classifier === undefined ? {} : { classifier }),
+    without: without.map(({ group: from = "*", artifact: which = "*" }) => ({ group: from, artifact: which })),
+  };
+}
+
+function repositoryOf(word: string): ArtifactRepository {
+  const [id = "", url = ""] = word.split("^");
+  if (id === "" || url === "") throw badOption("--artifactRepositories", word, "NAME^URL");
+  return { id, url };
+}

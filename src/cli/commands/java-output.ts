@@ -1,0 +1,54 @@
+/** Prints what the functions for Java programs report. */
+import { getText, kindOf } from "../../../provision/index.ts";
+import type { JavaEvent, StormInstallEvent } from "../../java/index.ts";
+import type { CommandContext } from "../command.ts";
+import { printSubmitEvent } from "./submit-output.ts";
+import { commandSay, warn } from "./texts.ts";
+
+/** `cluster` is what people call it. */
+export function printJavaEvent(context: CommandContext, cluster: string, event: JavaEvent): void {
+  const { stderr } = context;
+  const translate = commandSay(context);
+  switch (event.type) {
+    case "stormUploadStarted":
+      stderr.write(
+        `${translate("givesStorm", { version: event.version, megabytes: toMegabytes(event.totalBytes) })}\n`,
+      );
+      break;
+    case "artifactsDownloadStarted": {
+      const names = event.artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`).join(", ");
+      stderr.write(`${translate("getArtifacts", { names })}\n`);
+      break;
+    }
+    case "output":
+      stderr.write(`${event.line}\n`);
+      break;
+    case "keyIgnored":
+      warn(context, translate("ignoredInTopology", { key: event.key, name: event.name }));
+      break;
+    case "uploadProgress":
+    case "submitted":
+      printSubmitEvent(context, cluster, event);
+      break;
+    default:
+      printStormInstallEvent(context, event);
+  }
+}
+
+export function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
+  const { globals, stderr } = context;
+  const translate = commandSay(context);
+  if (event.type === "stormInstallStarted") {
+    const size = kindOf(event.software.source) === "version" ? ` ${translate("stormSize")}` : "";
+    stderr.write(`${getText(event.software)[globals.language]}${size}\n`);
+  } else if (stderr.interactive) {
+    const isFinished = event.type === "stormInstallFinished";
+    stderr.write(
+      isFinished ? "\r\u001b[K" : `\r${translate("gotBytes", { megabytes: toMegabytes(event.receivedBytes) })}`,
+    );
+  }
+}
+
+function toMegabytes(bytes: number): number {
+  return Math.round(bytes / 1e6);
+}

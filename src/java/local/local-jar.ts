@@ -1,0 +1,55 @@
+/** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
+import { apacheStormVersion, jarProcess } from "../../../provision/index.ts";
+import { javaFor } from "../bytecode.ts";
+import type { JarOptions, JavaContext, StormInstallEvent } from "../context.ts";
+import { classesInJar } from "../jar-classes.ts";
+import { requireClass } from "../jar-errors.ts";
+import { launcherClass, writeLauncher } from "../launcher/shared-files.ts";
+import { programFailed } from "../program-failure.ts";
+import { installStorm, resolveStorm } from "../storm-home.ts";
+import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
+
+export type LocalJarOptions = JarOptions & Pick<JavaRunOptions, "onOutput" | "onOpenPort">;
+
+export interface LocalJar {
+  readonly mainClass: string;
+  /** `run` starts Java. The caller must call `stop`, also after a failure. */
+  readonly program: JavaProgram;
+}
+
+/** Storm counts only some of the tuples by default, and tells the counts once a minute. */
+const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
+
+/**
+ * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM, SL-JAR-JAVA,
+ * SL-APACHE-JAVA and SL-APACHE-HOME.
+ */
+export async function prepareLocalJar(
+  context: JavaContext<StormInstallEvent>,
+  options: LocalJarOptions,
+): Promise<LocalJar> {
+  const { runtime, labHome } = context;
+  const { jar, argv, jvmOptions = [], onOutput, onOpenPort } = options;
+  const classes = await classesInJar(runtime.fs, jar);
+  const [mainClass, args] = [requireClass("local", jar, argv, new Set(classes.keys())), argv.slice(1)];
+  const software = resolveStorm(labHome, options.stormHome || apacheStormVersion);
+  const java = await javaFor(runtime, new Map([[jar, classes]]), mainClass, null, software);
+  const { home, version } = await installStorm(context, software);
+  const launcher = await writeLauncher(runtime, labHome);
+  const stormVersion = version ?? apacheStormVersion;
+  const program = new JavaProgram({
+    runtime,
+    java,
+    argsWith: (flags) =>
+      jarProcess({
+        ...{ home, library: "lib", launcher, jar, jars: [], artifacts: {}, config: null, overrides: exactNumbers },
+        flags: [...jvmOptions, ...flags],
+        mainClass: "org.apache.storm.LocalCluster",
+        args: [launcherClass, ...argv],
+      }).args,
+    onOutput,
+    onOpenPort,
+    failed: (code, errors) => programFailed({ command: "local", jar, mainClass, args, stormVersion }, code, errors),
+  });
+  return { mainClass, program };
+}

@@ -1,0 +1,28 @@
+/** Waits until nimbus has given a new topology its slots. */
+import { pause } from "../base/index.ts";
+import type { TopologyInfo } from "../wire/thrift/index.ts";
+import type { SubmitContext } from "./context.ts";
+
+/** The maximum time until every executor has a slot. */
+const placedWithinMs = 30_000;
+/** The maximum time once nimbus has given a reason why there is no slot, since the reason will not change soon. */
+const refusedWithinMs = 3000;
+const placedPollMs = 200;
+
+/**
+ * Waits until the executors have slots, and returns nimbus' description of the topology. If the time runs out, it returns the last
+ * description.
+ */
+export async function waitForAssignment(
+  { runtime, client, signal }: Omit<SubmitContext, "onEvent">,
+  name: string,
+): Promise<TopologyInfo> {
+  const startMs = runtime.clock.monotonicMs();
+  for (;;) {
+    const info = await client.calls.getTopologyInfoByName({ name });
+    const timeoutMs = (info.sched_status ?? "") === "" ? placedWithinMs : refusedWithinMs;
+    const late = runtime.clock.monotonicMs() - startMs >= timeoutMs;
+    if (info.executors.length > 0 || late || signal.aborted) return info;
+    await pause(runtime.timers, placedPollMs);
+  }
+}

@@ -1,0 +1,21 @@
+/** Checks when a supervisor makes an archive of Storm's classes for its Java workers. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { SimulatedWorld } from "../../../src/base/index.ts";
+import { classArchive } from "../../../src/java/daemon/class-archive.ts";
+
+function firstOptions(env: Record<string, string>): Promise<string[]> {
+  const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  const { runtime } = world.start({ host: "a", name: "supervisor", env });
+  const ask = async () => {
+    await runtime.fs.makeDirectory("/jdk/lib/server");
+    await runtime.fs.writeFile("/jdk/lib/server/classes.jsa", Buffer.from(""));
+    return classArchive(runtime, "/storm")("/jdk");
+  };
+  return world.finish(ask(), { what: "the options" });
+}
+
+it("the first Java worker lists its classes, unless the user has an archive", async () => {
+  assert.match(`${await firstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m" })}`, /^-XX:DumpLoadedClassList=\/storm\//);
+  assert.deepEqual(await firstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" }), []);
+});
