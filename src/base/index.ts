@@ -20,7 +20,6 @@ export {
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
 export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
 export { FrameCutter } from "./frame-cutter.ts";
-export { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 export type { LogLine, LogSink } from "./log.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
