@@ -96,6 +96,7 @@ export {
   freshErrors,
   newestError,
 } from "./operations/status.ts";
+export { prepareClient } from "./operations/stored-state.ts";
 export { layOut, prepareChange, prepareUp } from "./operations/up.ts";
 export { type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
 export { askAnyNimbus } from "./processes/ask-nimbus.ts";

@@ -24,7 +24,7 @@ import { drpcCommand } from "./commands/drpc.ts";
 import { explainCommand } from "./commands/explain.ts";
 import { labCommand } from "./commands/lab.ts";
 import { localCommand, localWorkerCommand } from "./commands/local.ts";
-import { migrateCommand } from "./commands/migrate/migrate.ts";
+import { migrateCommand } from "./commands/migrate.ts";
 import { newCommand } from "./commands/new.ts";
 import { nimbusCommand } from "./commands/nimbus.ts";
 import { playgroundCommand } from "./commands/playground.ts";

@@ -3,6 +3,7 @@ import { classErrorCodes } from "../../labs/class/error-codes.ts";
 import { labErrorCodes } from "../../labs/engine/error-codes.ts";
 import { bundleErrorCodes } from "../../provision/bundle/error-codes.ts";
 import { provisionErrorCodes } from "../../provision/error-codes.ts";
+import { migrateErrorCodes } from "../../provision/migrate/error-codes.ts";
 import { baseErrorCodes } from "../base/error-codes.ts";
 import type { ErrorCodes, Explanation } from "../base/index.ts";
 import { clientErrorCodes } from "../client/error-codes.ts";
@@ -75,6 +76,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     simulateErrorCodes,
     provisionErrorCodes,
     bundleErrorCodes,
+    migrateErrorCodes,
     labErrorCodes,
     classErrorCodes,
     plotErrorCodes,

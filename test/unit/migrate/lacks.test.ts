@@ -1,9 +1,9 @@
 /** Checks what `migrate storm-lab` finds while Apache Storm still runs a topology. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { lackOf } from "../../../src/cli/commands/migrate/lacks.ts";
-import type { Migration } from "../../../src/cli/commands/migrate/migration.ts";
-import type { RunningTopology } from "../../../src/cli/commands/migrate/running.ts";
+import { lackOf } from "../../../provision/migrate/lacks.ts";
+import type { Migration } from "../../../provision/migrate/migration.ts";
+import type { RunningTopology } from "../../../provision/migrate/running.ts";
 import { topologyToThrift } from "../../../src/code/index.ts";
 import { type Conf, TopologyBuilder } from "../../../src/topology/index.ts";
 import { spout } from "../../kit/scripted-components.ts";

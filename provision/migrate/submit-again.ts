@@ -1,13 +1,12 @@
 /** Gives a migrated cluster its topologies and blobs again, in the form that its new engine needs. */
-import { siteOf, workersStormOf } from "../../../../provision/index.ts";
-import { keepBlob, type NimbusClient, uploadFile } from "../../../client/index.ts";
-import { jsonConf, readArchive, topologyFromThrift, topologyToThrift } from "../../../code/index.ts";
-import { installStorm, type JavaEvent, resolveStorm, uploadStorm } from "../../../java/index.ts";
-import { createZooKeeperAuth, prepareForApacheStorm } from "../../../submit/apache.ts";
-import { type SubmitEvent, waitForAssignment } from "../../../submit/index.ts";
-import { isJavaTopology } from "../../../wire/thrift/index.ts";
-import { printJavaEvent } from "../java-output.ts";
-import { printSubmitEvent } from "../submit-output.ts";
+
+import { keepBlob, type NimbusClient, uploadFile } from "../../src/client/index.ts";
+import { jsonConf, readArchive, topologyFromThrift, topologyToThrift } from "../../src/code/index.ts";
+import { installStorm, resolveStorm, uploadStorm } from "../../src/java/index.ts";
+import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/submit/apache.ts";
+import { waitForAssignment } from "../../src/submit/index.ts";
+import { isJavaTopology } from "../../src/wire/thrift/index.ts";
+import { siteOf, workersStormOf } from "../index.ts";
 import type { KeptTopology } from "./kept.ts";
 import type { Migration } from "./migration.ts";
 
@@ -21,7 +20,7 @@ export async function storeAgain({ kept }: Migration, client: NimbusClient): Pro
 
 /** Resolves when the topology has its slots. If a topology of this name already runs, an earlier attempt has submitted it. */
 export async function submitAgain(migration: Migration, client: NimbusClient, name: string): Promise<void> {
-  const { context, place, kept } = migration;
+  const { progress, place, kept } = migration;
   const { runtime } = place;
   const isFree = await client.calls.isTopologyNameAllowed({ name });
   if (isFree) {
@@ -33,25 +32,17 @@ export async function submitAgain(migration: Migration, client: NimbusClient, na
     await client.calls.submitTopologyWithOpts({ name, uploadedJarLocation, ...sent, options });
   }
   await kept.dropTopology(name);
-  if (isFree) await waitForAssignment({ runtime, client, signal: context.interrupted }, name);
+  if (isFree) await waitForAssignment({ runtime, client, signal: progress.up.signal }, name);
 }
 
-async function inWordsOf(
-  { context, place, to, name: cluster, wanted }: Migration,
-  client: NimbusClient,
-  kept: KeptTopology,
-) {
+async function inWordsOf({ progress, place, to, wanted }: Migration, client: NimbusClient, kept: KeptTopology) {
   const { archive, conf, topology } = kept;
   const { runtime } = place;
   if (isJavaTopology(topology)) {
     if (to === "storm-lab") {
       // Apache's daemons may have had another version, and nodes have no Maven.
       const version = workersStormOf(wanted.spec);
-      const java = {
-        runtime,
-        labHome: place.home,
-        onEvent: (event: JavaEvent) => printJavaEvent(context, cluster, event),
-      };
+      const java = { runtime, labHome: place.home, onEvent: progress.onJavaEvent };
       const { home } = await installStorm(java, resolveStorm(place.home, version));
       if (!siteOf(place, wanted).sharesDownloads) await uploadStorm(java, client, home, version);
     }
@@ -67,9 +58,7 @@ async function inWordsOf(
   const packed = await readArchive(archive);
   if (to === "storm-lab")
     return { topology: topologyToThrift(description, packed.entry), jsonConf: jsonConf(conf, "the topology's conf") };
-  const onEvent = (event: SubmitEvent) => {
-    if (event.type !== "uploadProgress") printSubmitEvent(context, cluster, event);
-  };
+  const onEvent = progress.onSubmitEvent;
   return prepareForApacheStorm(
     { runtime, client, onEvent },
     { description, packed, conf, executable: place.executable },

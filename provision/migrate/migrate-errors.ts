@@ -1,6 +1,6 @@
 /** The errors that prevent a migration. */
-import { exitCodes, StormLabError, shellWord } from "../../../base/index.ts";
-import type { Text } from "../../../language/index.ts";
+import { exitCodes, StormLabError, shellWord } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
 
 /** `reasons` holds a reason for each topology. */
 export function cannotRun(title: string, names: readonly string[], reasons: Text): StormLabError {

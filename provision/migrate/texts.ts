@@ -1,5 +1,5 @@
-/** The texts of `storm-lab migrate`. */
-import { type Catalogue, type Say, speaker, type Text } from "../../../language/index.ts";
+/** The texts of the steps of a migration. */
+import { type Catalogue, type Say, speaker, type Text } from "../../src/language/index.ts";
 
 const texts = {
   summary: { en: "migrate the cluster {name} to {engine}", zh: "把集群 {name} 迁移到 {engine}" },
@@ -29,15 +29,6 @@ const texts = {
   },
   submit: { en: "submit {names} again", zh: "重新提交 {names}" },
   submitBlobs: { en: "store the blobs again", zh: "重新存入 blob" },
-  drpcStays: {
-    en: "DRPC stays at {places}: clients need no change. Calls that are made meanwhile may fail.",
-    zh: "DRPC 仍在 {places}：客户端不用改。迁移期间的调用可能会失败。",
-  },
-  nothing: {
-    en: "the cluster {name} runs by {engine}: nothing to do",
-    zh: "集群 {name} 已经由 {engine} 运行：无需操作",
-  },
-  done: { en: "The cluster {name} runs by {engine} now.", zh: "集群 {name} 现在由 {engine} 运行。" },
   broken: {
     en: "nothing is lost: storm-lab migrate {to} goes on, storm-lab migrate {from} goes back",
     zh: "没有丢失任何东西：storm-lab migrate {to} 会继续，storm-lab migrate {from} 会退回",
@@ -45,10 +36,6 @@ const texts = {
 } satisfies Catalogue<string>;
 
 export type MigrateText = keyof typeof texts;
-
-export function migrateSay({ language }: { readonly language: "en" | "zh" }): Say<MigrateText> {
-  return speaker(texts, language);
-}
 
 /** Returns a text in both languages, for steps. */
 export function migrateText(key: MigrateText, values: Parameters<Say<MigrateText>>[1] = {}): Text {

@@ -3,10 +3,10 @@
  * adds its own again. Changes of a rebalance stay. This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
-import { carried } from "../../../code/index.ts";
-import { belongsToTopology } from "../../../conf/index.ts";
-import type { Conf } from "../../../topology/index.ts";
-import type { ComponentCommon, StormBase, StormTopology } from "../../../wire/thrift/index.ts";
+import { carried } from "../../src/code/index.ts";
+import { belongsToTopology } from "../../src/conf/index.ts";
+import type { Conf } from "../../src/topology/index.ts";
+import type { ComponentCommon, StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
 
 /** Nimbus writes these keys for each topology. Source: Nimbus.normalizeConf of Storm 2.8. */
 const nimbusWrites = new Set([

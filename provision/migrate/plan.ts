@@ -1,25 +1,15 @@
-/** Shows what a migration will do, and checks whether the other engine can run the topologies. */
-import {
-  type ApacheSoftware,
-  clusterFileOf,
-  getText,
-  isThere,
-  siteOf,
-  softwareIn,
-  workersStormOf,
-} from "../../../../provision/index.ts";
-import type { StormLabError } from "../../../base/index.ts";
-import { topologyFromThrift } from "../../../code/index.ts";
-import { type Language, type Text, textIn } from "../../../language/index.ts";
-import { isJavaTopology } from "../../../wire/thrift/index.ts";
-import { ownExecutable } from "../cluster/place.ts";
-import { showLines } from "../cluster/steps.ts";
-import { commandSay, warn } from "../texts.ts";
+/** Describes what a migration will do, and checks whether the other engine can run the topologies. */
+
+import type { StormLabError } from "../../src/base/index.ts";
+import { topologyFromThrift } from "../../src/code/index.ts";
+import { type Language, type Text, textIn } from "../../src/language/index.ts";
+import { isJavaTopology } from "../../src/wire/thrift/index.ts";
+import { type ApacheSoftware, clusterFileOf, getText, isThere, siteOf, softwareIn, workersStormOf } from "../index.ts";
 import { lackOf } from "./lacks.ts";
 import { cannotRun } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";
-import { migrateSay, migrateText } from "./texts.ts";
+import { migrateText } from "./texts.ts";
 
 /** Returns Apache's programs that this machine needs after the migration. */
 export function softwareFor({ place, wanted, to }: Migration, running: readonly RunningTopology[]): ApacheSoftware[] {
@@ -54,13 +44,26 @@ export interface PersonsFile {
   readonly text: string;
 }
 
+/** What a migration will do. */
+export interface MigrationPlan {
+  /** What the user agrees to. */
+  readonly action: Text;
+  /** The heading of the steps. It tells whether an earlier attempt is continued. */
+  readonly summary: Text;
+  readonly steps: readonly Text[];
+  /** The `host:port` of each DRPC server. They stay the same. */
+  readonly drpcAddresses: readonly string[];
+  /** True: topologies will need storm-lab on Apache Storm's nodes, and there is no executable to send there. */
+  readonly lacksExecutable: boolean;
+}
+
 /** `own` is the person's file, if it changes too. */
-export async function showMigration(
+export async function describeMigration(
   migration: Migration,
   running: readonly RunningTopology[],
   own: PersonsFile | null,
-): Promise<void> {
-  const { context, place, name, layout, wanted, from, to, kept } = migration;
+): Promise<MigrationPlan> {
+  const { place, name, layout, wanted, from, to, kept } = migration;
   const engine = titles[to];
   const software = await Promise.all(
     softwareFor(migration, running).map(async (one) => ((await isThere(place.runtime, one)) ? [] : [one])),
@@ -79,18 +82,15 @@ export async function showMigration(
     ...(all === "" ? [] : [migrateText("submit", { names: all })]),
   ];
   const isHalfDone = from === to && all !== "";
-  showLines(context, migrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }), lines);
-  if (context.globals.output !== "text") return;
-  const say = migrateSay(context.globals);
-  const places = layout.nodes.slice(0, layout.spec.drpc.count).map(({ address }) => `${address}:${layout.ports.drpc}`);
-  if (places.length > 0) context.stdout.write(`\n${say("drpcStays", { places: places.join(", ") })}\n`);
-  if (to === "apache-storm") warnOfProgram(migration, running);
-}
-
-function warnOfProgram({ context }: Migration, running: readonly RunningTopology[]): void {
-  const isOurs = running.some(
-    ({ topology }) =>
-      !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ shell }) => shell === undefined),
-  );
-  if (isOurs && ownExecutable() === null) warn(context, commandSay(context)("programNotCarried"));
+  const needsExecutable = ({ topology }: RunningTopology) =>
+    !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ shell }) => shell === undefined);
+  return {
+    action: migrateText("summary", { name, engine }),
+    summary: migrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }),
+    steps: lines,
+    drpcAddresses: layout.nodes
+      .slice(0, layout.spec.drpc.count)
+      .map(({ address }) => `${address}:${layout.ports.drpc}`),
+    lacksExecutable: to === "apache-storm" && place.executable === null && running.some(needsExecutable),
+  };
 }

@@ -1,12 +1,13 @@
 /** Asks everything that the other engine will ask of a topology, while the old engine still runs it. */
-import { javaFactsHere, javaMin, lookAtHosts, siteOf } from "../../../../provision/index.ts";
-import { exitCodes, isStormLabError, StormLabError } from "../../../base/index.ts";
-import { checkForApacheStorm, topologyFromThrift } from "../../../code/index.ts";
-import { checkConf, forOwnEngine, StormConf } from "../../../conf/index.ts";
-import { classesInJar, requireBytecode } from "../../../java/index.ts";
-import { validateTopology } from "../../../nimbus/index.ts";
-import { InvalidTopologyException, isJavaTopology } from "../../../wire/thrift/index.ts";
-import { type Migration, openCluster } from "./migration.ts";
+
+import { exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
+import { checkForApacheStorm, topologyFromThrift } from "../../src/code/index.ts";
+import { checkConf, forOwnEngine, StormConf } from "../../src/conf/index.ts";
+import { classesInJar, requireBytecode } from "../../src/java/index.ts";
+import { validateTopology } from "../../src/nimbus/index.ts";
+import { InvalidTopologyException, isJavaTopology } from "../../src/wire/thrift/index.ts";
+import { javaFactsHere, javaMin, lookAtHosts, siteOf } from "../index.ts";
+import type { Migration } from "./migration.ts";
 import { contentOf, type RunningTopology } from "./running.ts";
 
 const lacks = new Set(["SL-TOPOLOGY-FOREIGN", "SL-ENGINE-LACKS", "SL-CONF-REFUSED", "SL-CONF-VALUE", "SL-JAR-JAVA"]);
@@ -53,7 +54,7 @@ async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTop
     typeof usualJava === "string" ? [] : [usualJava.version],
   );
   const jar = `${kept.folder}.${base.name}.jar`;
-  await using cluster = await openCluster(migration);
+  await using cluster = await migration.operations.connect();
   try {
     await fs.writeFile(jar, await contentOf(cluster.client, `${id}-stormjar.jar`));
     const fit = versions.filter((version) => version >= javaMin);

@@ -2,9 +2,9 @@
  * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own blobs. Each file is
  * deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
  */
-import { namesIn, type Runtime, readJson, replaceFile, writeJson } from "../../../base/index.ts";
-import type { Conf } from "../../../topology/index.ts";
-import { gzipThrift, StormTopology } from "../../../wire/thrift/index.ts";
+import { namesIn, type Runtime, readJson, replaceFile, writeJson } from "../../src/base/index.ts";
+import type { Conf } from "../../src/topology/index.ts";
+import { gzipThrift, StormTopology } from "../../src/wire/thrift/index.ts";
 
 export interface KeptTopology {
   readonly name: string;

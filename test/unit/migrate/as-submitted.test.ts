@@ -1,7 +1,7 @@
 /** Checks that a topology in nimbus is turned back into what was submitted. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { confAsSubmitted } from "../../../src/cli/commands/migrate/as-submitted.ts";
+import { confAsSubmitted } from "../../../provision/migrate/as-submitted.ts";
 
 const cluster = { "topology.message.timeout.secs": 30, "topology.debug": false, "storm.zookeeper.port": 2181 };
 const base = { num_workers: 3, owner: "ada", component_executors: new Map([["__acker", 3]]) };

@@ -2,13 +2,13 @@
 
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { readJson } from "../../../base/index.ts";
-import { downloadBlob, type NimbusClient } from "../../../client/index.ts";
-import { confFromJson } from "../../../code/index.ts";
-import type { ClusterState } from "../../../state/index.ts";
-import { isProgramKey } from "../../../submit/apache.ts";
-import type { Conf } from "../../../topology/index.ts";
-import { gzipThrift, type StormBase, StormTopology } from "../../../wire/thrift/index.ts";
+import { readJson } from "../../src/base/index.ts";
+import { downloadBlob, type NimbusClient } from "../../src/client/index.ts";
+import { confFromJson } from "../../src/code/index.ts";
+import type { ClusterState } from "../../src/state/index.ts";
+import { isProgramKey } from "../../src/submit/apache.ts";
+import type { Conf } from "../../src/topology/index.ts";
+import { gzipThrift, type StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
 import { confAsSubmitted, topologyAsItRuns } from "./as-submitted.ts";
 import type { Kept } from "./kept.ts";
 import { unreadable } from "./migrate-errors.ts";

@@ -1,0 +1,123 @@
+/** Moves a cluster to the other engine: it checks whether that can work, makes the plan, asks, and carries it out. */
+import { dirname } from "node:path";
+import { requireOwnKeys } from "../../src/doctor/preflight.ts";
+import {
+  clusterFileOf,
+  copyOf,
+  editClusterFile,
+  engineThere,
+  fileToChange,
+  layoutOf,
+  loadCluster,
+  type Place,
+  parseClusterFile,
+  prepareChange,
+  runningFile,
+  siteOf,
+  withClusterLock,
+} from "../index.ts";
+import { carryOut } from "./carry-out.ts";
+import { Kept } from "./kept.ts";
+import { createOperations, type Engine, type Migration, type MigrationProgress } from "./migration.ts";
+import { describeMigration, type MigrationPlan, type PersonsFile, requireRunnable } from "./plan.ts";
+import { type RunningTopology, runningTopologies } from "./running.ts";
+import { migrateText } from "./texts.ts";
+
+export interface MigrateOptions {
+  readonly engine: Engine;
+  /** Which ZooKeeper servers run afterwards. Default: those of the engine. */
+  readonly zookeeper?: "storm-lab" | "apache" | undefined;
+  /** How long pending tuples may take to finish, in seconds. Default: each topology's message timeout. */
+  readonly waitSecs?: number | undefined;
+  /** True: the checks run and the plan is returned, but nothing is changed. Default: false. */
+  readonly dryRun?: boolean;
+  /** True: `confirm` is not called. Default: false. */
+  readonly yes?: boolean;
+}
+
+export interface MigrateCallbacks extends MigrationProgress {
+  /** Called after all checks. It rejects to refuse; then nothing has changed. */
+  confirm(plan: MigrationPlan): Promise<void>;
+}
+
+/** `unchanged`: the cluster already runs as wanted. `planned`: it was a dry run. */
+export type MigrateResult =
+  | { readonly outcome: "unchanged" | "migrated" }
+  | { readonly outcome: "planned"; readonly plan: MigrationPlan };
+
+/**
+ * Takes the cluster's lock. After a failure, the same call continues, and a call with the old engine goes back. Rejects with the errors of
+ * `up`, and with SL-MIGRATE-LACKS, SL-MIGRATE-LEFT, SL-MIGRATE-LATE and SL-MIGRATE-INTERRUPTED.
+ */
+export function migrateCluster(
+  context: Place,
+  name: string,
+  options: MigrateOptions,
+  callbacks: MigrateCallbacks,
+): Promise<MigrateResult> {
+  return withClusterLock(context, name, async () =>
+    migrate(await loadMigration(context, name, options, callbacks), options, callbacks),
+  );
+}
+
+async function migrate(
+  migration: Migration,
+  options: MigrateOptions,
+  callbacks: MigrateCallbacks,
+): Promise<MigrateResult> {
+  const { place, from, to, layout, wanted, kept, clusterFile } = migration;
+  const isOpen = from !== to || (await kept.topologies()).length + (await kept.blobs()).length > 0;
+  if (!isOpen && layout.spec.zookeeper.engine === wanted.spec.zookeeper.engine) return { outcome: "unchanged" };
+  // Looks for problems on the new engine while the old one still runs.
+  const fileName = clusterFile.source ?? "cluster.yaml";
+  requireOwnKeys(wanted.spec, fileName);
+  await callbacks.up.preflight.check(place, await prepareChange(place, wanted.spec, copyOf(clusterFile)), fileName);
+  await siteOf(place, layout).requireNewPorts(wanted);
+  const running = from === to ? null : await runningNow(migration);
+  await requireRunnable(migration, running ?? []);
+  const copy = await personsFile(migration);
+  if (options.dryRun === true)
+    return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };
+  if (options.yes !== true) await callbacks.confirm(await describeMigration(migration, running ?? [], copy));
+  await carryOut(migration, running).catch((error: unknown) => {
+    callbacks.up.onWarning(migrateText("broken", { to, from: to === "storm-lab" ? "apache-storm" : "storm-lab" }));
+    throw error;
+  });
+  if (copy !== null) await place.runtime.fs.writeFile(copy.path, Buffer.from(copy.text));
+  return { outcome: "migrated" };
+}
+
+async function loadMigration(
+  place: Place,
+  name: string,
+  options: MigrateOptions,
+  progress: MigrationProgress,
+): Promise<Migration> {
+  const { engine: to, zookeeper = to === "storm-lab" ? to : "apache", waitSecs } = options;
+  const layout = await loadCluster(place, name);
+  const formerFile = await runningFile(place, name);
+  const clusterFile = { ...formerFile, text: withEngines(formerFile.text, to, zookeeper) };
+  const wanted = await layoutOf(place, { ...(await parseClusterFile(clusterFile.text, "cluster.yaml")), name });
+  const from = (await engineThere(place, name)) ?? layout.spec.engine;
+  const kept = new Kept(place.runtime, dirname(clusterFileOf(place, name)));
+  const operations = createOperations(place, layout, progress);
+  return { progress, operations, place, name, layout, from, to, wanted, formerFile, clusterFile, kept, waitSecs };
+}
+
+function withEngines(text: string, engine: Engine, zookeeper: string): string {
+  return editClusterFile(editClusterFile(text, ["engine"], engine), ["zookeeper", "engine"], zookeeper);
+}
+
+/** Null: nimbus does not run. */
+async function runningNow({ operations }: Migration): Promise<RunningTopology[] | null> {
+  const rows = await operations.site.list();
+  if (!rows.some(({ role, state }) => role === "nimbus" && state === "running")) return null;
+  await using cluster = await operations.connect();
+  return await runningTopologies(cluster.state, cluster.client);
+}
+
+/** Returns the new text of the person's own file, from which the cluster was made. Null: there is none. */
+async function personsFile({ place, name, to, wanted }: Migration): Promise<PersonsFile | null> {
+  const { text, source } = await fileToChange(place, name);
+  return source === null ? null : { path: source, text: withEngines(text, to, wanted.spec.zookeeper.engine) };
+}

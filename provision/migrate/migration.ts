@@ -1,0 +1,101 @@
+/** Describes one migration: the cluster, its old and new engine, and the way to its daemons and its state. */
+import { NimbusClient } from "../../src/client/index.ts";
+import { memoryPlace } from "../../src/conf/index.ts";
+import type { JavaEvent } from "../../src/java/index.ts";
+import { type ClusterState, openClusterState } from "../../src/state/index.ts";
+import type { SubmitEvent } from "../../src/submit/index.ts";
+import {
+  type ClusterFile,
+  type ClusterLayout,
+  type ClusterSpec,
+  converge,
+  type Place,
+  prepareClient,
+  type Site,
+  siteOf,
+  type UpCallbacks,
+  type UpOptions,
+  type UpResult,
+} from "../index.ts";
+import type { Kept } from "./kept.ts";
+
+export type Engine = ClusterSpec["engine"];
+
+export const titles: Readonly<Record<Engine, string>> = { "storm-lab": "storm-lab", "apache-storm": "Apache Storm" };
+
+/** What a migration reports while it works. */
+export interface MigrationProgress {
+  /** For the runs of `up` inside the migration. Its signal, steps and warnings serve the migration's own steps too. */
+  readonly up: UpCallbacks;
+  /** Called after each of those runs. */
+  onUp(result: UpResult): void;
+  /** Called while Apache Storm is installed and uploaded for Java topologies. */
+  onJavaEvent(event: JavaEvent): void;
+  /** Called while a topology is prepared for Apache Storm. */
+  onSubmitEvent(event: SubmitEvent): void;
+}
+
+/** Everything by which a migration reaches the cluster's processes. */
+export interface ClusterOperations {
+  /** The site of the cluster before the migration. */
+  readonly site: Pick<Site, "installsProgram" | "list" | "start" | "stop" | "changeEngine">;
+  /** Brings the cluster to the state in `file`. */
+  converge(file: ClusterFile, options: UpOptions): Promise<void>;
+  /** Opens the cluster with the current storm.yaml of its clients. */
+  connect(): Promise<Opened>;
+}
+
+export interface Migration {
+  readonly progress: MigrationProgress;
+  readonly operations: ClusterOperations;
+  readonly place: Place;
+  readonly name: string;
+  /** The cluster before the migration. */
+  readonly layout: ClusterLayout;
+  /** The engine that has written the state on the nodes. */
+  readonly from: Engine;
+  readonly to: Engine;
+  /** The cluster after the migration. */
+  readonly wanted: ClusterLayout;
+  /** The cluster.yaml before the migration. The next field is the one after it. */
+  readonly formerFile: ClusterFile;
+  readonly clusterFile: ClusterFile;
+  readonly kept: Kept;
+  /** Undefined: each topology's own message timeout. */
+  readonly waitSecs: number | undefined;
+}
+
+export interface Opened extends AsyncDisposable {
+  readonly client: NimbusClient;
+  readonly state: ClusterState;
+}
+
+export function createOperations(
+  context: Place,
+  layout: ClusterLayout,
+  progress: MigrationProgress,
+): ClusterOperations {
+  return {
+    site: siteOf(context, layout),
+    converge: async (file, options) =>
+      progress.onUp(await converge(context, layout.spec.name, file, options, progress.up)),
+    connect: () => connect(context, layout, progress.up),
+  };
+}
+
+async function connect(context: Place, layout: ClusterLayout, { signal, onWarning }: UpCallbacks): Promise<Opened> {
+  const { runtime } = context;
+  const conf = await prepareClient(context, layout, onWarning);
+  const client = new NimbusClient({ runtime, conf, signal });
+  const state = openClusterState(runtime, { ...memoryPlace(conf), patienceMs });
+  return {
+    client,
+    state,
+    async [Symbol.asyncDispose]() {
+      await Promise.all([client.close(), state.close()]);
+    },
+  };
+}
+
+/** Servers that have just started must elect a leader first, and Java's take longer. */
+const patienceMs = 60_000;

@@ -1,0 +1,77 @@
+/** Runs `storm-lab migrate`: it shows the plan, asks, and prints the progress. */
+import {
+  type Engine,
+  type MigrateOptions,
+  type MigrationPlan,
+  migrateCluster,
+  titles,
+} from "../../../provision/migrate/index.ts";
+import { type Catalogue, speaker } from "../../language/index.ts";
+import type { CommandContext, CommandInput } from "../command.ts";
+import { canAsk, confirm, needsYes, notAgreed } from "./cluster/confirm.ts";
+import { meantCluster, openPlace } from "./cluster/place.ts";
+import { showLines } from "./cluster/steps.ts";
+import { createUpCallbacks, printUpResult } from "./cluster/up-output.ts";
+import { printJavaEvent } from "./java-output.ts";
+import { badOption, wholeNumberOf } from "./option-values.ts";
+import { printSubmitEvent } from "./submit-output.ts";
+import { answer, commandSay, warn } from "./texts.ts";
+
+const texts = {
+  drpcStays: {
+    en: "DRPC stays at {places}: clients need no change. Calls that are made meanwhile may fail.",
+    zh: "DRPC 仍在 {places}：客户端不用改。迁移期间的调用可能会失败。",
+  },
+  nothing: {
+    en: "the cluster {name} runs by {engine}: nothing to do",
+    zh: "集群 {name} 已经由 {engine} 运行：无需操作",
+  },
+  done: { en: "The cluster {name} runs by {engine} now.", zh: "集群 {name} 现在由 {engine} 运行。" },
+} satisfies Catalogue<string>;
+
+export async function runMigrate(context: CommandContext, input: CommandInput): Promise<void> {
+  const options = parseOptions(input);
+  const { engine } = options;
+  const place = openPlace(context, "migrate");
+  const name = await meantCluster(place, input);
+  const result = await migrateCluster(place, name, options, {
+    up: createUpCallbacks(context),
+    confirm: (plan) => confirmPlan(context, plan),
+    onUp: (up) => printUpResult(context, up),
+    onJavaEvent: (event) => printJavaEvent(context, name, event),
+    onSubmitEvent: (event) => {
+      if (event.type !== "uploadProgress") printSubmitEvent(context, name, event);
+    },
+  });
+  if (result.outcome === "planned") return printPlan(context, result.plan);
+  const changed = result.outcome === "migrated";
+  const text = speaker(texts, context.globals.language)(changed ? "done" : "nothing", { name, engine: titles[engine] });
+  answer(context, { v: 1, type: "migrate", name, engine, changed }, `${changed ? "\n" : ""}${text}\n`);
+}
+
+function parseOptions({ args, options }: CommandInput): MigrateOptions {
+  const engine = String(args.engine);
+  if (!Object.hasOwn(titles, engine)) throw badOption("<engine>", engine, Object.keys(titles).join(" / "));
+  return {
+    engine: engine as Engine,
+    zookeeper: options.zookeeper as MigrateOptions["zookeeper"],
+    waitSecs: wholeNumberOf("--wait-time-secs", options.waitTimeSecs, 0),
+    dryRun: options.dryRun === true,
+    yes: options.yes === true,
+  };
+}
+
+async function confirmPlan(context: CommandContext, plan: MigrationPlan): Promise<void> {
+  if (!canAsk(context)) throw needsYes([plan.action]);
+  printPlan(context, plan);
+  if (!(await confirm(context, commandSay(context)("goOn")))) throw notAgreed();
+}
+
+function printPlan(context: CommandContext, { summary, steps, drpcAddresses, lacksExecutable }: MigrationPlan): void {
+  const { globals, stdout } = context;
+  showLines(context, summary, steps);
+  if (globals.output !== "text") return;
+  if (drpcAddresses.length > 0)
+    stdout.write(`\n${speaker(texts, globals.language)("drpcStays", { places: drpcAddresses.join(", ") })}\n`);
+  if (lacksExecutable) warn(context, commandSay(context)("programNotCarried"));
+}

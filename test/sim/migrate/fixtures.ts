@@ -1,0 +1,41 @@
+/** A machine in a simulated world, and callbacks that record a migration's steps. */
+import type { Place } from "../../../provision/index.ts";
+import type { MigrateCallbacks } from "../../../provision/migrate/migrate.ts";
+import type { SimulatedWorld } from "../../../src/base/index.ts";
+
+export function createContext(world: SimulatedWorld): Place {
+  const { runtime } = world.start({ host: "laptop", name: "migrate" });
+  const none = () => Promise.reject(new Error("all is on one machine"));
+  const hosts = {
+    hostOf: none,
+    addressOf: none,
+    connect: none,
+    enter: none,
+    missing: none,
+    make: none,
+    drop: none,
+    release: none,
+  };
+  return { runtime, home: "/labs", program: ["storm-lab"], executable: null, hosts, portHolder: async () => null };
+}
+
+/** `steps` gets the English text of each finished step. Every question is refused. */
+export function createCallbacks(steps: string[]): MigrateCallbacks {
+  const ignore = () => {};
+  const refuse = () => Promise.reject(new Error("refused"));
+  return {
+    up: {
+      signal: new AbortController().signal,
+      preflight: { check: async () => {}, diagnose: (_context, _layout, _file, error) => Promise.reject(error) },
+      confirmStops: refuse,
+      onPlan: ignore,
+      onStep: ({ state, text }) => void (state === "done" && steps.push(text.en)),
+      onStepsEnd: ignore,
+      onWarning: ignore,
+    },
+    confirm: refuse,
+    onUp: ignore,
+    onJavaEvent: ignore,
+    onSubmitEvent: ignore,
+  };
+}
