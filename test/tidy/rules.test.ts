@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { codeFiles, type SourceFile, sourceFile, textFiles } from "./repository.ts";
 import type { Rule } from "./rule.ts";
+import { commandLineRules } from "./rules/command-line.ts";
 import { doorRules } from "./rules/doors.ts";
 import { languageRules } from "./rules/language.ts";
 import { nameRules } from "./rules/names.ts";
@@ -11,7 +12,15 @@ import { sizeRules } from "./rules/size.ts";
 import { testRules } from "./rules/tests.ts";
 import { wordRules } from "./rules/words.ts";
 
-const codeRules = [...doorRules, ...sizeRules, ...outsideWorldRules, ...languageRules, ...nameRules, ...testRules];
+const codeRules = [
+  ...doorRules,
+  ...commandLineRules,
+  ...sizeRules,
+  ...outsideWorldRules,
+  ...languageRules,
+  ...nameRules,
+  ...testRules,
+];
 
 describe("every file of code", () => {
   holds(codeRules, codeFiles);

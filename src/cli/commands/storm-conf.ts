@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { exitCodes, type Runtime, StormLabError } from "../../base/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../conf/index.ts";
 import type { CommandContext, CommandInput, OptionSpec } from "../command.ts";
-import { clusterHome, meantCluster, namedCluster, placeOf } from "./cluster/place.ts";
+import { clusterHome, placeOf, resolveCluster, resolveClusterName } from "./cluster/place.ts";
 import { warn } from "./texts.ts";
 
 const fileOption: OptionSpec = {
@@ -174,7 +174,7 @@ async function clientFile(context: CommandContext, runtime: Runtime, source: Con
   if (config !== undefined && cluster !== undefined) throw bothPlaces(cluster, config);
   // A dry run needs no cluster.
   if (config !== undefined || dryRun === true) return null;
-  const named = namedCluster({ options: { cluster } });
+  const named = resolveClusterName(cluster);
   const storms = [...daemonFiles(process.env), resolve(homedir(), ".storm", "storm.yaml")].find(existsSync);
   if (named === null && storms !== undefined) return storms;
   const clusters = join(clusterHome(), "clusters");
@@ -184,7 +184,7 @@ async function clientFile(context: CommandContext, runtime: Runtime, source: Con
   if (named === null && (only === undefined || conf.some((word) => placeKeys.test(word)))) return null;
   const { requireCluster } = await import("../../../provision/index.ts");
   const place = placeOf(context, runtime);
-  const name = await meantCluster(place, { options: { cluster } });
+  const name = await resolveCluster(place, named, null);
   await requireCluster(place, name);
   return yamlOf(name);
 }

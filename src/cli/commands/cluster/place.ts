@@ -124,14 +124,14 @@ export function openPlace(context: CommandContext, name: string, options: PlaceO
  * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is. A cluster that this
  * machine does not know is looked for on the hosts of its cluster.yaml. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
  */
-export async function meantCluster(
-  place: Place,
-  input: Pick<CommandInput, "options">,
-  file?: unknown,
-): Promise<string> {
-  const named = namedCluster(input);
+export function meantCluster(place: Place, input: Pick<CommandInput, "options">, file?: unknown): Promise<string> {
+  return resolveCluster(place, namedCluster(input), file === undefined ? null : String(file));
+}
+
+/** Like `meantCluster`, for a name and a file that are already parsed. */
+export async function resolveCluster(place: Place, named: string | null, file: string | null): Promise<string> {
   const { adoptFromFile, onlyCluster } = await import("../../../../provision/index.ts");
-  const adopted = await adoptFromFile(place, named, file === undefined ? null : String(file));
+  const adopted = await adoptFromFile(place, named, file);
   return named ?? adopted ?? onlyCluster(place);
 }
 
@@ -152,6 +152,11 @@ export async function hintFor(context: CommandContext, place: Place, cluster: st
 
 /** Returns the name that the option or the environment gives. Null: neither does. */
 export function namedCluster({ options }: Pick<CommandInput, "options">): string | null {
-  const name = String(options.cluster ?? process.env.STORM_LAB_CLUSTER ?? "");
+  return resolveClusterName(options.cluster === undefined ? undefined : String(options.cluster));
+}
+
+/** Returns `given`, or else the name in STORM_LAB_CLUSTER. Null: there is neither. */
+export function resolveClusterName(given: string | undefined): string | null {
+  const name = given ?? process.env.STORM_LAB_CLUSTER ?? "";
   return name === "" ? null : name;
 }

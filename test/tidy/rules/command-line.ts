@@ -1,0 +1,82 @@
+/** Rules that keep `src/cli` thin: nothing depends on it, and commands share typed functions instead of calling each other. */
+import ts from "typescript";
+import type { SourceFile } from "../repository.ts";
+import { roomOf } from "../rooms.ts";
+import { importsOf, lineOf, type Rule, walk } from "../rule.ts";
+
+const cli = "src/cli";
+/** The parser builds the input of a command, and `main` runs the command with it. */
+const dispatchers = [`${cli}/program.ts`, `${cli}/main.ts`];
+
+export const commandLineRules: readonly Rule[] = [
+  {
+    name: "of a module other than src/cli imports nothing from src/cli, whatever the table of modules allows",
+    check: (file) => {
+      if ((roomOf(file.path)?.path ?? cli) === cli) return [];
+      return importsOf(file)
+        .filter(({ target }) => target?.startsWith(`${cli}/`))
+        .map(({ target, line }) => `line ${line}: ${target}; move what both need into a module`);
+    },
+    bad: [
+      ["provision/migrate/a.ts", 'import type { CommandContext } from "../../src/cli/command.ts";'],
+      ["labs/engine/a.ts", 'const { x } = await import("../../src/cli/index.ts");'],
+      ["src/doctor/a.ts", 'export { x } from "../cli/error-codes.ts";'],
+    ],
+    good: [
+      ["src/cli/commands/a.ts", 'import type { CommandContext } from "../command.ts";'],
+      ["src/doctor/a.ts", 'import { x } from "../client/index.ts";'],
+      ["scripts/a.ts", 'import { x } from "../src/cli/index.ts";'],
+    ],
+  },
+  {
+    name: "of src/cli neither runs another command nor makes up a command line",
+    check: (file) =>
+      file.path.startsWith(`${cli}/`) && !dispatchers.includes(file.path) ? findCommandCalls(file) : [],
+    bad: [
+      ["src/cli/commands/a.ts", "await upCommand.run(context, input);"],
+      ["src/cli/commands/a.ts", "await spec.run?.(context, input);"],
+      ["src/cli/commands/a.ts", "const spec = { name, run: upCommand.run };"],
+      ["src/cli/commands/a.ts", "runUp(context, { args: {}, options: { yes: true }, rest: [] });"],
+      ["src/cli/commands/a.ts", "runUp(context, { ...input, options });"],
+      ["src/cli/commands/a.ts", "const options = { ...desk.input.options, cluster };"],
+      ["src/cli/commands/a.ts", "meantCluster(place, { options: { cluster } });"],
+    ],
+    good: [
+      ["src/cli/main.ts", "await invocation.spec.run(context, invocation.input);"],
+      [
+        "src/cli/commands/a.ts",
+        "const spec = { name, args: [], options: [], run: (context, input) => runUp(context, input) };",
+      ],
+      [
+        "src/cli/commands/a.ts",
+        "await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }); program.run();",
+      ],
+      ["src/cli/commands/a.ts", "await up(place, { ...parseOptions(input), yes: true });"],
+    ],
+  },
+];
+
+function findCommandCalls(file: SourceFile): string[] {
+  const found: string[] = [];
+  walk(file.tree, (node) => {
+    if (isCommandRun(node)) found.push(`line ${lineOf(file, node)}: runs a command; call a typed function`);
+    if (isCommandInput(node)) found.push(`line ${lineOf(file, node)}: a made-up command line; pass typed options`);
+  });
+  return found;
+}
+
+/** A command's `run` is the only one with two parameters. */
+function isCommandRun(node: ts.Node): boolean {
+  if (!ts.isPropertyAccessExpression(node) || node.name.text !== "run") return false;
+  const { parent } = node;
+  const hasTwoArgs = ts.isCallExpression(parent) && parent.expression === node && parent.arguments.length === 2;
+  return hasTwoArgs || node.expression.getText().endsWith("Command");
+}
+
+/** Finds an object that has `options` and only the fields of a `CommandInput`, and a changed copy of a real input. */
+function isCommandInput(node: ts.Node): boolean {
+  if (ts.isSpreadAssignment(node)) return /(^|\.)input(\.(args|options))?$/.test(node.expression.getText());
+  if (!ts.isObjectLiteralExpression(node)) return false;
+  const names = node.properties.map(({ name }) => name?.getText() ?? "");
+  return names.includes("options") && names.every((name) => ["args", "options", "rest"].includes(name));
+}
