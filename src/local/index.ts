@@ -13,4 +13,5 @@ export { inFlowOrder } from "./flow.ts";
 export { LocalCluster, type LocalClusterOptions, type LocalTopology } from "./local-cluster.ts";
 export { hangSecs } from "./messages.ts";
 export { type LocalRun, loadLocalRun } from "./run.ts";
+export { type ProgressOptions, runToCompletion } from "./run-to-completion.ts";
 export { runWorkerProcess } from "./worker-process.ts";

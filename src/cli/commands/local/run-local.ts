@@ -8,7 +8,7 @@ import {
   type Timer,
   visibleText,
 } from "../../../base/index.ts";
-import { type LocalRun, loadLocalRun, type TopologyReport } from "../../../local/index.ts";
+import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../local/index.ts";
 import { zeromqLinks } from "../../../transport/index.ts";
 import { catchPrints } from "../../author-output.ts";
 import type { CommandContext } from "../../command.ts";
@@ -97,34 +97,30 @@ interface Scene {
 async function runToItsEnd(context: CommandContext, scene: Scene): Promise<void> {
   const { globals, interrupted } = context;
   const { runtime, run, screen, words } = scene;
-  const startedMs = runtime.clock.monotonicMs();
-  const seconds = (): number => (runtime.clock.monotonicMs() - startedMs) / 1000;
-  const stop = interruption(interrupted);
   const slow = tellWhenSlow(runtime, screen, slowMs, () => screen.say("toOpen", { components: run.awaited() }));
-  let timer: Timer | null = null;
-  try {
-    const isOpen = await Promise.race([run.open().then(() => true), stop.then(() => false)]);
+  void interruption(interrupted).then(() => slow.cancel());
+  const abandon = () => {
     slow.cancel();
-    if (isOpen && globals.output === "text") timer = watch(runtime, run, screen, seconds);
-    if (isOpen) await Promise.race([run.completed, stop]);
-    const elapsed = seconds();
-    const report = isOpen ? await run.report(true) : null;
-    timer?.cancel();
-    const failure = await run.stop();
-    if (report === null) screen.note(screen.say("stoppedBeforeOpen", { seconds: elapsed.toFixed(1) }));
-    else {
-      const last = lastLines(words, run, elapsed, interrupted.aborted, screen.say);
-      endRun(context, { live: screen.live, flow: run.flow }, report, elapsed, last);
-    }
-    if (failure === null) return;
-    // After an interruption, errors of the command are not shown. This one is the author's, so it is shown here.
-    if (interrupted.aborted) screen.error(failure);
-    throw failure;
-  } catch (error) {
-    slow.cancel();
-    timer?.cancel();
     screen.restore();
-    await run.stop();
+  };
+  const { report, seconds, closeError } = await runToCompletion(runtime, run, {
+    signal: interrupted,
+    progress: globals.output === "text" ? showProgress(run, screen) : null,
+    onOpen: () => slow.cancel(),
+    onFailure: abandon,
+  });
+  try {
+    if (report === null) screen.note(screen.say("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
+    else {
+      const last = lastLines(words, run, seconds, interrupted.aborted, screen.say);
+      endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
+    }
+    if (closeError === null) return;
+    // After an interruption, errors of the command are not shown. This one is the author's, so it is shown here.
+    if (interrupted.aborted) screen.error(closeError);
+    throw closeError;
+  } catch (error) {
+    abandon();
     throw error;
   }
 }
@@ -135,30 +131,19 @@ function tellWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: (
   );
 }
 
-function watch(runtime: Runtime, run: LocalRun, screen: Screen, seconds: () => number): Timer {
-  let reading = false;
-  let results: TopologyReport["results"] = {};
-  let resultsReadMs = Number.NEGATIVE_INFINITY;
+function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
   const { live } = screen;
-  return runtime.timers.every(live === null ? plainLineMs : redrawMs, () => {
-    if (reading) return;
-    reading = true;
-    const nowMs = runtime.clock.monotonicMs();
-    const readResults = live !== null && nowMs - resultsReadMs >= resultsMs;
-    Promise.resolve(run.report(readResults))
-      .then((report) => {
-        reading = false;
-        if (readResults) {
-          results = report.results;
-          resultsReadMs = nowMs;
-        }
-        if (live === null) screen.note(progressLine(report.components, run.flow, seconds(), screen.say));
-        else live.draw({ ...report, results }, seconds());
-      })
-      .catch(() => {
-        // The run is over, and its own promise tells why.
-      });
-  });
+  if (live !== null)
+    return {
+      intervalMs: redrawMs,
+      resultsIntervalMs: resultsMs,
+      onProgress: (report, seconds) => live.draw(report, seconds),
+    };
+  return {
+    intervalMs: plainLineMs,
+    resultsIntervalMs: null,
+    onProgress: ({ components }, seconds) => screen.note(progressLine(components, flow, seconds, screen.say)),
+  };
 }
 
 function lastLines(words: LocalWords, run: LocalRun, seconds: number, isStopped: boolean, say: CommandSay): string[] {
