@@ -2,12 +2,11 @@
  * Finds in the logs of daemons why they ended, and which workers have exited. It knows the lines of storm-lab and of Apache. This code is
  * pure.
  */
+import { readJavaException } from "../java/java-exception.ts";
 
 /** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */
 const lastLines = 10;
 const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
-/** Such as `Caused by: java.net.BindException: Address already in use`. The last one is the original cause. */
-const javaThrown = /^(?:Caused by: |Exception in thread "[^"]*" )?(?:[a-z]\w*\.)+(\w+(?:Exception|Error))(?:: (.*))?$/;
 /** Error lines of storm-lab's daemons, Apache Storm's, ZooKeeper's, and Java itself. */
 const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?=There is insufficient memory))(.*)/;
 
@@ -17,8 +16,9 @@ export function errorAtEnd(log: string): string | null {
     .split("\n")
     .filter((line) => !javaFrame.test(line) && line !== "")
     .slice(-lastLines);
-  const [, thrown, message] = lines.map((line) => javaThrown.exec(line)).findLast((found) => found !== null) ?? [];
-  if (thrown !== undefined) return message === undefined ? thrown : `${message} (${thrown})`;
+  // The last exception is the original cause.
+  const thrown = lines.flatMap((line) => readJavaException(line)).at(-1);
+  if (thrown !== undefined) return thrown.message === "" ? thrown.type : `${thrown.message} (${thrown.type})`;
   return lines.flatMap((line) => errorLine.exec(line)?.[1] ?? []).at(-1) ?? null;
 }
 

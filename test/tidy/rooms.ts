@@ -178,7 +178,7 @@ export const rooms: readonly Room[] = [
   { path: "provision", mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc"], doors: ["index.ts"] },
   {
     path: "src/doctor",
-    mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision"],
+    mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision", "java"],
     doors: ["index.ts"],
   },
   {

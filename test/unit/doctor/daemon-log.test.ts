@@ -22,6 +22,7 @@ describe("the error at the end of a daemon's log", () => {
       "\t... 7 more",
     ].join("\n");
     assert.equal(errorAtEnd(caused), "OutOfMemoryError");
+    assert.equal(errorAtEnd(`${caused}\nCaused by: java.lang.Exception: plain`), "plain (Exception)");
   });
 
   it("is the line of our daemons, of Storm's, and of Java itself", () => {
