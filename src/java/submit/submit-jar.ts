@@ -82,8 +82,9 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const artifacts = await downloadArtifacts(context, options);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
   const run = `run-${runtime.random.uint32()}`;
-  await using proxy = await openNimbusProxy(client, context, labHome);
   const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, labHome)}`;
+  // The proxy writes into `labHome`, which the line above has made.
+  await using proxy = await openNimbusProxy(client, context, labHome);
   const { args } = jarProcess({
     ...{ home: storm.home, library: "lib-worker", jar, jars, artifacts, config: proxy.config },
     ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
