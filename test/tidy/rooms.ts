@@ -203,7 +203,7 @@ export const rooms: readonly Room[] = [
   },
   {
     path: "src/doctor",
-    mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision"],
+    mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision", "java"],
     doors: ["index.ts", "preflight.ts"],
   },
   {
