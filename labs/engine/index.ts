@@ -21,16 +21,13 @@ export type {
 } from "./lab.ts";
 export { LabCluster, spoutError } from "./lab-cluster.ts";
 export {
-  clearFolder,
   type LabTexts,
-  labContent,
   labFiles,
   lastChangeMs,
   layFiles,
   readLabTexts,
-  requireEmpty,
 } from "./lab-files.ts";
-export { freeMove, movePorts, portsMove } from "./lab-ports.ts";
+export { movePorts } from "./lab-ports.ts";
 export { type LabText, setText } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
 export { findLabAt, type LabEvent, type LabProgress, noProgress, type Progress, progressAfter } from "./progress.ts";
@@ -41,5 +38,4 @@ export { describeResubmit } from "./resubmit.ts";
 export { hintsPerStep, LabSession } from "./session.ts";
 export { requireCapacity, startLab } from "./start.ts";
 export { stepWords } from "./step-words.ts";
-export { foreignImports, labFaults, proveLab, type StageReport } from "./verify.ts";
 export { lintLabs, verifyLabs } from "./verify-labs.ts";

@@ -1,4 +1,4 @@
-/** Moves a cluster between storm-lab and Apache Storm. Its topologies, blobs and ZooKeeper data stay. */
+/** Moves a cluster between storm-lab and Apache Storm. The topologies, blobs and ZooKeeper data stay. */
 export { type MigrateOptions, migrateCluster } from "./migrate.ts";
 export { type Engine, titles } from "./migration.ts";
 export type { MigrationPlan } from "./plan.ts";

@@ -25,7 +25,7 @@ export const titles: Readonly<Record<Engine, string>> = { "storm-lab": "storm-la
 
 /** What a migration reports while it works. */
 export interface MigrationProgress {
-  /** For the runs of `up` inside the migration. Its signal, steps and warnings serve the migration's own steps too. */
+  /** For the runs of `up` inside the migration. The signal, steps and warnings serve the migration's own steps too. */
   readonly up: UpCallbacks;
   /** Called after each of those runs. */
   onUp(result: UpResult): void;

@@ -9,6 +9,7 @@ import { carryOut } from "../../../provision/migrate/carry-out.ts";
 import { Kept } from "../../../provision/migrate/kept.ts";
 import type { ClusterOperations, Migration } from "../../../provision/migrate/migration.ts";
 import { contentOf, runningTopologies } from "../../../provision/migrate/running.ts";
+import type { Runtime } from "../../../src/base/index.ts";
 import { keepBlob, NimbusClient, uploadFile } from "../../../src/client/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../src/code/index.ts";
 import { memoryPlace } from "../../../src/conf/index.ts";
@@ -22,30 +23,12 @@ const archive = new Uint8Array(await zipFiles(new Map([["resources/words.txt", B
 // The first call loads a module, which virtual time does not wait for.
 await readArchive(archive);
 
-async function setUp() {
-  const cluster = new SimulatedCluster({ seed: 1, nodes: 1, nimbuses: 1, zooKeepers: 1, pace: paceFor(1) });
+function createOperations(cluster: SimulatedCluster, runtime: Runtime): ClusterOperations {
   const { world } = cluster;
-  const context = createContext(world);
-  const { runtime } = context;
-  const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the operation ends", deadlineMs: 600_000 });
   const conf = cluster.conf("laptop");
   const daemons = [...cluster.nimbusHosts, ...cluster.supervisorHosts];
-  const startDaemons = () => {
-    for (const host of daemons) cluster.start(host);
-    return world.until(() => cluster.leaders.length > 0, { what: "nimbus leads" });
-  };
-  for (const host of cluster.zooKeeper.hosts) cluster.zooKeeper.start(host);
-  await startDaemons();
-  const client = new NimbusClient({ runtime, conf });
-  const builder = new TopologyBuilder();
-  builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }), 2);
-  const topology = topologyToThrift(builder.createTopology().description, "topology.js");
-  const uploadedJarLocation = await finish(uploadFile(client, archive));
-  const submission = { name: "words", uploadedJarLocation, topology, jsonConf: '{"own.key":7}' };
-  await finish(client.calls.submitTopologyWithOpts({ ...submission, options: { initial_status: "INACTIVE" } }));
-  await finish(keepBlob(client, "dictionary", () => Promise.resolve(Buffer.from("abc"))));
   const rows = daemons.map((node) => ({ node, role: cluster.roleOf(node) }) as ProcessRow);
-  const operations: ClusterOperations = {
+  return {
     site: {
       installsProgram: false,
       list: async () => rows,
@@ -74,6 +57,27 @@ async function setUp() {
       };
     },
   };
+}
+
+async function setUp() {
+  const cluster = new SimulatedCluster({ seed: 1, nodes: 1, nimbuses: 1, zooKeepers: 1, pace: paceFor(1) });
+  const { world } = cluster;
+  const context = createContext(world);
+  const { runtime } = context;
+  const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the operation ends", deadlineMs: 600_000 });
+  const conf = cluster.conf("laptop");
+  for (const host of cluster.zooKeeper.hosts) cluster.zooKeeper.start(host);
+  for (const host of [...cluster.nimbusHosts, ...cluster.supervisorHosts]) cluster.start(host);
+  await world.until(() => cluster.leaders.length > 0, { what: "nimbus leads" });
+  const client = new NimbusClient({ runtime, conf });
+  const builder = new TopologyBuilder();
+  builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }), 2);
+  const topology = topologyToThrift(builder.createTopology().description, "topology.js");
+  const uploadedJarLocation = await finish(uploadFile(client, archive));
+  const submission = { name: "words", uploadedJarLocation, topology, jsonConf: '{"own.key":7}' };
+  await finish(client.calls.submitTopologyWithOpts({ ...submission, options: { initial_status: "INACTIVE" } }));
+  await finish(keepBlob(client, "dictionary", () => Promise.resolve(Buffer.from("abc"))));
+  const operations = createOperations(cluster, runtime);
   const wanted = await finish(layoutOf(context, defaultSpec));
   const file = { text: "", source: null };
   const steps: string[] = [];

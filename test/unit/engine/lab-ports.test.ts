@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { clearFolder, type FolderLab, labFiles, layFiles, movePorts, portsMove } from "../../../labs/engine/index.ts";
+import { type FolderLab, labFiles, layFiles, movePorts } from "../../../labs/engine/index.ts";
+import { clearFolder } from "../../../labs/engine/lab-files.ts";
+import { portsMove } from "../../../labs/engine/lab-ports.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
 const lab: FolderLab = {

@@ -1,7 +1,8 @@
 /** Tests that each step that is judged has a half-right answer, or a reason why it has none. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Lab, labFaults } from "../../../labs/engine/index.ts";
+import type { Lab } from "../../../labs/engine/index.ts";
+import { labFaults } from "../../../labs/engine/verify.ts";
 import { labTable } from "../../../labs/lab-table.ts";
 
 const findFaults = (lab: Lab) => labFaults([lab], new Map()).filter((fault) => !fault.endsWith("it has no texts"));
