@@ -1,0 +1,109 @@
+/** A simulated machine for `up` and `down`. The daemons write their pid files, and answer only what `up` asks them. */
+
+import { loadCluster, type Place, siteOf, type UpCallbacks, writePidFile } from "../../../provision/index.ts";
+import type { DownCallbacks } from "../../../provision/operations/down.ts";
+import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
+import { textIn } from "../../../src/language/index.ts";
+import { serveThrift } from "../../../src/rpc/index.ts";
+import { Nimbus } from "../../../src/wire/thrift/index.ts";
+
+export class SimulatedMachine {
+  readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  readonly place: Place;
+  /** What the callbacks were given, in order. */
+  readonly events: string[] = [];
+  /** Daemons of these roles exit at once. */
+  readonly crashingRoles = new Set<string>();
+  readonly controller = new AbortController();
+  /** False: every question is answered with no. */
+  agrees = true;
+
+  constructor() {
+    this.world.registerProgram("storm-lab", (runtime, args) => this.#runDaemon(runtime, args));
+    // The simulated disk has no permissions.
+    this.world.registerProgram("chmod", () => Promise.resolve(0));
+    const { runtime } = this.world.start({ host: "laptop", name: "up" });
+    const none = () => Promise.reject(new Error("all is on one machine"));
+    const hosts = {
+      hostOf: none,
+      addressOf: none,
+      connect: none,
+      enter: none,
+      missing: none,
+      make: none,
+      drop: none,
+      release: none,
+    };
+    const portHolder = () => Promise.resolve(null);
+    this.place = { runtime, home: "/labs", program: ["storm-lab"], executable: null, hosts, portHolder };
+  }
+
+  get callbacks(): UpCallbacks & DownCallbacks {
+    const ask = async (question: string) => {
+      this.events.push(question);
+      if (!this.agrees) throw new Error("refused");
+    };
+    return {
+      signal: this.controller.signal,
+      preflight: { check: () => Promise.resolve(), diagnose: (_place, _layout, _file, error) => Promise.reject(error) },
+      confirmStops: (_plan, critical) => ask(`confirm ${critical.length} critical`),
+      confirmRemoval: () => ask("confirm removal"),
+      openClientContext: () => this.place,
+      onPlan: ({ summary }) => this.events.push(summary.en),
+      onStep: () => {},
+      onStepsEnd: (error?: unknown) => this.events.push(error === undefined ? "done" : "failed"),
+      onWarning: (warning) => this.events.push(textIn("en", warning)),
+    };
+  }
+
+  finish<T>(promise: Promise<T>): Promise<T> {
+    return this.world.finish(promise, { what: "the operation ends" });
+  }
+
+  /** Returns the pid of each running daemon by its id. */
+  async readPids(): Promise<Record<string, number>> {
+    const rows = await this.finish(this.#list(this.place));
+    return Object.fromEntries(rows.flatMap(({ id, pid }) => (pid === null ? [] : [[id, pid]])));
+  }
+
+  async #list(place: Place) {
+    return siteOf(place, await loadCluster(place, "c")).list();
+  }
+
+  async #runDaemon(runtime: Runtime, args: readonly string[]): Promise<number> {
+    const [role = "", pidFile = ""] = [args[0], args.at(-1)];
+    if (this.crashingRoles.has(role)) return 1;
+    const place = { ...this.place, runtime };
+    const { daemons } = await loadCluster(place, "c");
+    const [address] = daemons.find((daemon) => daemon.pidFile === pidFile)?.ports ?? [];
+    if (address !== undefined && role === "nimbus") await this.#serveNimbus(place, address.host, address.port);
+    if (address !== undefined && role === "zookeeper")
+      await runtime.net.listen(address, (socket) => {
+        const respond = () => {
+          socket.write(Buffer.from("Mode: standalone\n"));
+          socket.end();
+        };
+        socket.handle({ data: respond, close: () => {} });
+      });
+    await writePidFile(runtime, pidFile);
+    return new Promise(() => {});
+  }
+
+  #serveNimbus(place: Place, host: string, port: number) {
+    const getClusterInfo = async () => ({
+      nimbuses: [{ host, port, uptime_secs: 1, isLeader: true, version: "2.8" }],
+      supervisors: (await this.#list(place))
+        .filter(({ role, state }) => role === "supervisor" && state === "running")
+        .map(({ id }) => ({
+          host,
+          supervisor_id: id,
+          uptime_secs: 1,
+          num_workers: 4,
+          num_used_workers: 0,
+          version: "2.8",
+        })),
+      topologies: [],
+    });
+    return serveThrift({ runtime: place.runtime, port, service: Nimbus, handlers: { getClusterInfo } });
+  }
+}

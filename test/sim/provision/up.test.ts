@@ -1,0 +1,121 @@
+/** Tests `up`, `scale` and `down` on the simulated Runtime, so no process starts. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type ClusterRequest, down, ensureUp, scale, type UpOptions, up } from "../../../provision/index.ts";
+import { textOf } from "../../../src/base/index.ts";
+import { SimulatedMachine } from "./simulated-machine.ts";
+
+const file = "/course/cluster.yaml";
+const text = "name: c\nzookeeper: {servers: 1}\nsupervisors: {count: 2}\ndrpc: {count: 0}\nui: {count: 0}\n";
+const daemons = ["zookeeper1", "nimbus1", "supervisor1", "supervisor2"];
+const oneLess = [{ role: "supervisors", count: -1, isRelative: true }] as const;
+
+async function setUp() {
+  const machine = new SimulatedMachine();
+  const { fs } = machine.place.runtime;
+  await machine.finish(fs.makeDirectory("/course"));
+  await machine.finish(fs.writeFile(file, Buffer.from(text)));
+  const runUp = (options: UpOptions = {}, request: Partial<ClusterRequest> = {}) =>
+    machine.finish(up(machine.place, { name: null, file, ...request }, options, machine.callbacks));
+  const listClusters = () => machine.finish(fs.list("/labs/clusters"));
+  return { machine, runUp, listClusters, readFile: () => machine.finish(textOf(fs, file)) };
+}
+
+describe("up", () => {
+  it("starts every daemon of the file, and asks nothing for a new cluster", async () => {
+    const { machine, runUp } = await setUp();
+    assert.equal((await runUp()).outcome, "up");
+    assert.deepEqual(Object.keys(await machine.readPids()), daemons);
+    assert.deepEqual(machine.events, ["create the cluster c", "done"]);
+  });
+
+  it("restarts nothing when it runs a second time", async () => {
+    const { machine, runUp } = await setUp();
+    await runUp();
+    const pids = await machine.readPids();
+    assert.deepEqual((await runUp()).plan.actions, []);
+    assert.equal((await machine.finish(ensureUp(machine.place, "c", machine.callbacks))).outcome, "skipped");
+    assert.deepEqual(await machine.readPids(), pids);
+  });
+
+  it("returns the plan of a dry run, and writes nothing", async () => {
+    const { runUp, listClusters, readFile } = await setUp();
+    const { outcome, layout } = await runUp({ dryRun: true }, { supervisors: 3 });
+    assert.deepEqual([outcome, layout.spec.supervisors.count], ["planned", 3]);
+    assert.deepEqual([await listClusters(), await readFile()], [[], text]);
+  });
+
+  it("writes an overriding option into the user's file", async () => {
+    const { machine, runUp, readFile } = await setUp();
+    await runUp({}, { supervisors: 3 });
+    assert.match((await readFile()) ?? "", /supervisors: \{ ?count: 3 ?\}/);
+    assert.deepEqual(Object.keys(await machine.readPids()), [...daemons, "supervisor3"]);
+  });
+
+  it("changes nothing when the preflight check rejects", async () => {
+    const { machine, listClusters } = await setUp();
+    const { callbacks, place } = machine;
+    const preflight = { ...callbacks.preflight, check: () => Promise.reject(new Error("no Java")) };
+    await assert.rejects(machine.finish(up(place, { name: null, file }, {}, { ...callbacks, preflight })), /no Java/);
+    assert.deepEqual(await listClusters(), []);
+  });
+
+  it("undoes its steps when a daemon exits, unless it is told to retain them", async () => {
+    const { machine, runUp, listClusters } = await setUp();
+    machine.crashingRoles.add("nimbus");
+    await assert.rejects(runUp(), { code: "SL-DAEMON-ENDED" });
+    assert.deepEqual([await listClusters(), machine.world.processes.length], [[], 1]);
+    assert.equal(machine.events.at(-1), "failed");
+    await assert.rejects(runUp({ retain: true }), { code: "SL-DAEMON-ENDED" });
+    assert.deepEqual(Object.keys(await machine.readPids()), daemons.toSpliced(1, 1));
+  });
+
+  it("leaves nothing behind when its signal aborts", async () => {
+    const { machine, runUp, listClusters } = await setUp();
+    machine.controller.abort();
+    await assert.rejects(runUp(), { code: "SL-UP-INTERRUPTED" });
+    assert.deepEqual(await listClusters(), []);
+  });
+});
+
+describe("scale", () => {
+  it("asks before it removes a node, and changes nothing if the answer is no", async () => {
+    const { machine, runUp, readFile } = await setUp();
+    await runUp();
+    const pids = await machine.readPids();
+    machine.agrees = false;
+    await assert.rejects(machine.finish(scale(machine.place, "c", oneLess, {}, machine.callbacks)), /refused/);
+    assert.equal(machine.events.at(-1), "confirm 2 critical");
+    assert.deepEqual([await machine.readPids(), await readFile()], [pids, text]);
+  });
+
+  it("removes a supervisor without a question if yes is given", async () => {
+    const { machine, runUp } = await setUp();
+    await runUp();
+    machine.agrees = false;
+    await machine.finish(scale(machine.place, "c", oneLess, { yes: true }, machine.callbacks));
+    assert.deepEqual(Object.keys(await machine.readPids()), daemons.slice(0, -1));
+  });
+});
+
+describe("down", () => {
+  it("removes the folder and the processes only after the user has agreed", async () => {
+    const { machine, runUp, listClusters } = await setUp();
+    await runUp();
+    const runDown = () => machine.finish(down(machine.place, "c", {}, machine.callbacks));
+    machine.agrees = false;
+    await assert.rejects(runDown(), /refused/);
+    assert.deepEqual(Object.keys(await machine.readPids()), daemons);
+    machine.agrees = true;
+    await runDown();
+    assert.deepEqual([await listClusters(), machine.world.processes.length], [[], 1]);
+  });
+
+  it("keeps the folder with keepData, and asks nothing", async () => {
+    const { machine, runUp, listClusters } = await setUp();
+    await runUp();
+    machine.agrees = false;
+    await machine.finish(down(machine.place, "c", { keepData: true }, machine.callbacks));
+    assert.deepEqual([await listClusters(), await machine.readPids()], [["c"], {}]);
+  });
+});
