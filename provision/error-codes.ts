@@ -27,6 +27,16 @@ export const provisionErrorCodes: ErrorCodes = {
       hint: "安装 Maven 并检查网络；或在 cluster.yaml 的 apache: 下写压缩包的路径。",
     },
   },
+  "SL-INIT-FOLDER": {
+    meaning: "init cannot write its file: the folder is not there, or may not be written to.",
+    hint: "Name another file with --file.",
+    zh: { meaning: "init 无法写出文件：文件夹不存在，或没有写权限。", hint: "用 --file 换一个文件。" },
+  },
+  "SL-CLUSTER-FILE-EXISTS": {
+    meaning: "The file that init should write exists already.",
+    hint: "Use the file as it is, or name another one with --file.",
+    zh: { meaning: "init 要写的文件已经存在。", hint: "直接使用它，或用 --file 换一个文件名。" },
+  },
   "SL-JAR-ARTIFACTS": {
     meaning: "Maven could not get the artifacts that a jar needs beside its own classes.",
     hint: "Check the names in --artifacts, and the network. Set mirrors, proxies and passwords in ~/.m2/settings.xml.",

@@ -80,13 +80,15 @@ export {
   useDefaultScheduler,
 } from "./operations/change-cluster.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
-export { fileAt, fileToChange, runningFile } from "./operations/cluster-file.ts";
+export { fileToChange, runningFile } from "./operations/cluster-file.ts";
 export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
 export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { freePortBlock } from "./operations/free-ports.ts";
+export { readForEditing, requireCreatable, saveAndStartCluster, saveCluster } from "./operations/init.ts";
 export { withClusterLock } from "./operations/lock.ts";
-export { type LogSource, logSources } from "./operations/log-sources.ts";
+export { logSources } from "./operations/log-sources.ts";
+export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { engineThere } from "./operations/refuse-move.ts";
 export { workerResults } from "./operations/results.ts";
 export { siteOf, siteToRemove } from "./operations/site-of.ts";
@@ -94,10 +96,11 @@ export {
   type ClusterStatus,
   type ComponentError,
   clusterStatus,
+  describeScheduling,
   freshErrors,
   newestError,
 } from "./operations/status.ts";
-export { layOut, prepareChange, prepareUp } from "./operations/up.ts";
+export { prepareChange, prepareUp } from "./operations/up.ts";
 export { type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
 export { askAnyNimbus } from "./processes/ask-nimbus.ts";
 export { networkFaults } from "./processes/fault-file.ts";

@@ -1,10 +1,9 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
 
 import { apacheStormVersion } from "../apache/software.ts";
-import { getTraits } from "./target-traits.ts";
+import { getTraits, type Target } from "./target-traits.ts";
 
 /** `processes`: daemons run on this machine. `ssh`: on hosts that are reached over SSH. `containers`: in containers on this machine. */
-export type Target = "processes" | "ssh" | "containers";
 
 /** A machine that is reached over SSH. Absent values come from `~/.ssh/config`. */
 export interface SshHostSpec {

@@ -1,5 +1,5 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
-import { errorHeadline, visibleText } from "../../src/base/index.ts";
+import { diskFullPrefix, errorHeadline, notEnoughSlots, visibleText } from "../../src/base/index.ts";
 import { schedulerFailed, schedulerFaultIn } from "../../src/conf/index.ts";
 import { type Language, type Text, translateScheduling } from "../../src/language/index.ts";
 import {
@@ -161,12 +161,17 @@ function schedulerTrouble(topologies: readonly TopologyStatus[]): StatusPart[] {
   ];
 }
 
+/** Translates a topology's scheduling status. It leaves out a scheduler's failure, which is a part of the cluster's status. */
+export function describeScheduling(scheduling: string, language: Language): string {
+  return translateScheduling(scheduling.split(`. ${schedulerFailed}`)[0] ?? "", language);
+}
+
 function topologyTroubles(topology: TopologyStatus): StatusPart[] {
   const { name, status, workers, silent, errors, uptimeSecs, scheduling, failingSpouts } = topology;
   const why = (language: Language) =>
     scheduling === "" ? "" : ` (${visibleText(translateScheduling(scheduling, language))})`;
   const isSilent = status === "ACTIVE" && (workers === 0 || silent.length > 0);
-  const hasNoSlot = workers === 0 && scheduling.startsWith("Not enough slots");
+  const hasNoSlot = workers === 0 && scheduling.startsWith(notEnoughSlots);
   if (isSilent && !hasNoSlot && errors.length === 0 && uptimeSecs < startingSecs)
     return [{ well: true, text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` } }];
   // The death of a worker is over once another one lives in its slot.
@@ -247,7 +252,7 @@ function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {
   return (summary?.supervisors ?? []).flatMap(({ host, problem }) => {
     if (problem === undefined) return [];
     const why = visibleText(problem);
-    const zh = why.replace("the disk is full: ", "磁盘已满：");
+    const zh = why.replace(diskFullPrefix.en, diskFullPrefix.zh);
     const text = {
       en: `the supervisor on ${host} offers no slots: ${why}`,
       zh: `${host} 上的 supervisor 不提供 slot：${zh}`,

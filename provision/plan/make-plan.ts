@@ -145,6 +145,9 @@ function workersBack({ daemons, nodes }: ClusterLayout, observed: ObservedProces
   });
 }
 
+/** Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them. */
+export const stopOrder = ["nimbus", "prometheus", "ui", "drpc", "supervisor", "worker", "zookeeper"] as const;
+
 /** Stops everything. `keepData`: keeps the folder. `isIdle`: nothing of the cluster runs on other machines. */
 export function planDown(
   name: string,
@@ -153,9 +156,7 @@ export function planDown(
   keepData: boolean,
   isIdle = true,
 ): Plan {
-  // A running nimbus would give the work of each stopped supervisor to the remaining ones.
-  const order = ["nimbus", "prometheus", "ui", "drpc", "supervisor", "zookeeper"];
-  const rank = (id: string) => order.findIndex((role) => id.startsWith(role));
+  const rank = (id: string) => stopOrder.findIndex((role) => id.startsWith(role));
   const stops = [...observed.running.values()]
     .sort((a, b) => rank(a.id) - rank(b.id))
     .flatMap((process) => stopWithWorkers(observed, process, keepData ? reasons.kept : reasons.removed));

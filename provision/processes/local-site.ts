@@ -8,7 +8,7 @@ import { localStateOf, logFolderOf } from "../cluster/storm-yaml.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
-import { planDown, planUp, planUpgrade } from "../plan/make-plan.ts";
+import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
 import type { Place } from "../site/place.ts";
 import type { ApplyDownOptions, ApplyUpOptions, PreparedUp, ProcessRow, Site } from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
@@ -59,9 +59,7 @@ export class LocalSite implements Site {
     const fresh = starts.filter(({ id }) => !stops.has(id));
     await requireFreePorts(this.#place, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
-    const checkpoint = () => {
-      if (interrupted.aborted) throw upInterrupted();
-    };
+    const checkpoint = createCheckpoint(interrupted);
     await applyPlan(runtime, plan, {
       onStep,
       checkpoint,
@@ -76,9 +74,7 @@ export class LocalSite implements Site {
   }
 
   verify(interrupted: AbortSignal): Promise<void> {
-    const checkpoint = () => {
-      if (interrupted.aborted) throw upInterrupted();
-    };
+    const checkpoint = createCheckpoint(interrupted);
     return verifyCluster(this.#place.runtime, this.#layout, { checkpoint, isUnchanged: true });
   }
 
@@ -124,10 +120,9 @@ export class LocalSite implements Site {
     return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
   }
 
-  /** Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them. */
   async stop(rows: readonly ProcessRow[]): Promise<string[]> {
     const stopped: string[] = [];
-    for (const role of ["nimbus", "prometheus", "ui", "drpc", "supervisor", "worker", "zookeeper"]) {
+    for (const role of stopOrder) {
       const processes = await this.#running(rows.filter((row) => row.role === role));
       await Promise.all(processes.map((process) => endProcess(this.#place.runtime, process)));
       stopped.push(...processes.map(({ id }) => id));
@@ -179,6 +174,13 @@ function onlyFiles({ summary, actions }: Plan): Plan {
   return {
     summary,
     actions: actions.filter(({ kind }) => kind === "folder" || kind === "restrict" || kind === "file"),
+  };
+}
+
+/** Returns a function that throws SL-UP-INTERRUPTED once the signal has aborted. */
+function createCheckpoint(interrupted: AbortSignal): () => void {
+  return () => {
+    if (interrupted.aborted) throw upInterrupted();
   };
 }
 

@@ -94,6 +94,6 @@ export { SimulatedWorld } from "./runtime/simulated/world.ts";
 export type { Thread, ThreadEnd, Threads } from "./runtime/threads.ts";
 export { hiddenText, isSecretName, secretsIn, withoutSecrets } from "./secrets.ts";
 export { shellWord } from "./shell-word.ts";
-export { shortageOf } from "./shortage.ts";
+export { diskFullPrefix, notEnoughSlots, shortageOf } from "./shortage.ts";
 export { readTar, type TarContent, type TarEntry, type TarFile, tarEnd, tarEntry, tarOf, textFile } from "./tar.ts";
 export { markupText, shortened, visiblePrint, visibleText } from "./visible-text.ts";

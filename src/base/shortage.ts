@@ -1,6 +1,11 @@
 /** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
 import { exitCodes, StormLabError } from "./errors.ts";
 
+/** A path follows these words. Supervisors report the English ones to nimbus, and `status` recognizes them. */
+export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" } as const;
+/** The scheduling status of a topology begins with these words while it lacks slots. */
+export const notEnoughSlots = "Not enough slots";
+
 const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
 
@@ -17,7 +22,7 @@ export function shortageOf(error: unknown): StormLabError | null {
 function diskFull(path: string, cause: Error): StormLabError {
   return new StormLabError({
     code: "SL-DISK-FULL",
-    what: { en: `the disk is full: ${path}`, zh: `磁盘已满：${path}` },
+    what: { en: `${diskFullPrefix.en}${path}`, zh: `${diskFullPrefix.zh}${path}` },
     why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
     hint: { en: "delete what you do not need; df -h shows the disks", zh: "删除不需要的文件；df -h 会列出各个磁盘" },
     exitCode: exitCodes.preflight,

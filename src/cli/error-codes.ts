@@ -59,11 +59,6 @@ export const cliErrorCodes: ErrorCodes = {
     hint: "Add the option that the error names.",
     zh: { meaning: "init 缺少一项没有默认值的设置，而当前没有终端可以提问。", hint: "加上错误信息里指出的选项。" },
   },
-  "SL-INIT-FOLDER": {
-    meaning: "init cannot write its file: the folder is not there, or may not be written to.",
-    hint: "Name another file with --file.",
-    zh: { meaning: "init 无法写出文件：文件夹不存在，或没有写权限。", hint: "用 --file 换一个文件。" },
-  },
   "SL-INIT-EDIT": {
     meaning:
       "init --edit cannot change a file that uses YAML anchors (& and *): one change would affect several lines.",
@@ -72,11 +67,6 @@ export const cliErrorCodes: ErrorCodes = {
       meaning: "文件里有几行共用同一个值（YAML 的 & 和 *），init --edit 修改它会丢失内容。",
       hint: "用编辑器修改它，然后运行 storm-lab up --file FILE。",
     },
-  },
-  "SL-CLUSTER-FILE-EXISTS": {
-    meaning: "The file that init should write exists already.",
-    hint: "Use the file as it is, or name another one with --file.",
-    zh: { meaning: "init 要写的文件已经存在。", hint: "直接使用它，或用 --file 换一个文件名。" },
   },
   "SL-TOPOLOGY-NAME-TAKEN": {
     meaning: "A topology of this name runs on the cluster, or the name has characters that Storm does not allow.",

@@ -2,16 +2,17 @@
  * Finds out what is wrong with this machine, with a cluster on it, or with some files. It checks facts, puts findings into words, and
  * writes reports.
  */
+export { applyFix } from "./apply-fix.ts";
 export { Attempts } from "./attempts.ts";
 export { checkCluster } from "./cluster-checks.ts";
-export { gatherClusterFacts } from "./cluster-facts.ts";
-export { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
+export { type Examined, examineAll, examineFiles } from "./examine.ts";
+export type { ExaminedHosts } from "./examine-hosts.ts";
 export { checkFiles } from "./files/check-files.ts";
 export { error, type Finding, type SafeFix, type ToldFinding, tellError, tellFinding } from "./finding.ts";
 export type { Machine } from "./machine.ts";
-export { checkJava, checkMachine, type MachineFacts, type TakenPort } from "./machine-checks.ts";
+export { checkJava, checkMachine, type MachineFacts } from "./machine-checks.ts";
 export { commandOf } from "./multilang/component-command.ts";
 export { examineComponent } from "./multilang/examine-component.ts";
-export { type ExaminedParts, examinePart, examineParts } from "./part-report.ts";
-export { type NamedText, reportFiles } from "./report.ts";
+export { examinePart, examineParts } from "./part-report.ts";
+export { reportFiles } from "./report.ts";
 export { doctorTexts } from "./texts/index.ts";

@@ -1,7 +1,26 @@
 /** What the doctor must ask the machine itself, because the Runtime does not offer it. */
+import type { MachineFacts } from "./machine-checks.ts";
+
 export interface Machine {
   /** Resolves a name as the system does, with its hosts file first. Null: the name does not resolve. */
   addressOf(name: string): Promise<string | null>;
   /** The free space for this user on the folder's disk. Null: it cannot be found out. */
   freeBytes(folder: string): Promise<number | null>;
+}
+
+/** The machine that the doctor runs on, when that machine itself is examined. */
+export interface LocalMachine extends Machine {
+  /** `folder`: where clusters are stored. It need not exist yet. */
+  readSystemFacts(
+    folder: string,
+  ): Promise<
+    Pick<
+      MachineFacts,
+      "nodeVersion" | "platform" | "glibc" | "availableBytes" | "openFilesMax" | "disk" | "temp" | "hostName"
+    >
+  >;
+  /** True: ZooKeeper's AdminServer answers there. */
+  isAdminServer(host: string, port: number): Promise<boolean>;
+  /** Returns the processes that this user can see, each with its command line. */
+  listProcesses(): readonly { readonly pid: number; readonly command: string }[];
 }

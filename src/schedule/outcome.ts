@@ -1,4 +1,5 @@
 /** Turns the cluster at the end of a round into nimbus's answer: assignments, and a sentence for each topology. */
+import { notEnoughSlots } from "../base/index.ts";
 import { topologyHostKey } from "../topology/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { PlannedTopology } from "./planned-topology.ts";
@@ -29,7 +30,7 @@ export function outcome(cluster: Cluster, messages: ReadonlyMap<string, string> 
         messages.get(topology.id) ??
         (wants === null
           ? `${fullyScheduled}${onlyHost === null ? "" : ` on ${host} (${topologyHostKey})`}`
-          : `Not enough slots ${wants}: ${onlyHost ?? slots}`),
+          : `${notEnoughSlots} ${wants}: ${onlyHost ?? slots}`),
       unassigned,
       workers: workers.length,
     });

@@ -1,5 +1,5 @@
 /** Knows whether this node can run workers: its health checks must pass, and its disk must take writes. Otherwise it offers no slots. */
-import { FsError, messageOf, type Runtime, shortageOf } from "../base/index.ts";
+import { diskFullPrefix, FsError, messageOf, type Runtime, shortageOf } from "../base/index.ts";
 import { checkHealth } from "./health-check.ts";
 import type { SupervisorSettings } from "./settings.ts";
 
@@ -84,7 +84,7 @@ export class NodeHealth {
     const { localDir, logDir } = this.#settings;
     const folder = directory ?? (cause.path.startsWith(logDir) ? logDir : localDir);
     const isFull = shortageOf(cause) !== null;
-    this.#setDiskProblem(isFull ? `the disk is full: ${folder}` : `${folder} cannot be written: ${cause.code}`);
+    this.#setDiskProblem(isFull ? `${diskFullPrefix.en}${folder}` : `${folder} cannot be written: ${cause.code}`);
     return true;
   }
 

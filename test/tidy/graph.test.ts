@@ -30,7 +30,6 @@ const free = [
 const triedAlone = [
   "src/base/runtime/real/carried-files.ts: filesOf",
   "src/cli/commands/bundle/import.ts: checkedFiles",
-  "src/cli/commands/cluster/log-reader.ts: entriesOf",
   "src/schedule/blacklist.ts: emptyBlacklist",
   "src/schedule/blacklist.ts: nextBlacklist",
   "src/stateful/state-place.ts: stateAddress",
@@ -44,6 +43,7 @@ const triedAlone = [
   "src/zookeeper/server/requests/node-reaper.ts: reapable",
   "provision/apache/get-artifacts.ts: filesIn",
   "provision/hosts/containers/node-image.ts: librariesIn",
+  "provision/operations/log-reader.ts: entriesOf",
   "labs/class/answers.ts: studentsMax",
 ];
 

@@ -14,7 +14,7 @@ export interface Room {
 
 export const rooms: readonly Room[] = [
   { path: "src/language", mayImport: [], doors: ["index.ts"] },
-  { path: "src/base", mayImport: ["language"], doors: ["index.ts"] },
+  { path: "src/base", mayImport: ["language"], doors: ["index.ts", "runtime/real/machine.ts"] },
   { path: "src/topology", mayImport: ["base"], doors: ["index.ts", "topology-id.ts"] },
   { path: "src/conf", mayImport: ["base", "topology"], doors: ["index.ts"] },
   {
@@ -158,7 +158,7 @@ export const rooms: readonly Room[] = [
   },
   {
     path: "src/doctor",
-    mayImport: ["base", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision"],
+    mayImport: ["base", "topology", "conf", "wire", "rpc", "zookeeper", "state", "client", "language", "provision"],
     doors: ["index.ts", "preflight.ts"],
   },
   {

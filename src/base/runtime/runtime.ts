@@ -210,10 +210,7 @@ export interface FileSystem {
   stat(path: string): Promise<FileStat | null>;
   /** Returns the path without symbolic links, or null when nothing is there. */
   realPath(path: string): Promise<string | null>;
-  /**
-   * Checks that this process may write to the file, or create files in the folder, and changes nothing. Rejects with `FsError` (`ENOENT`,
-   * `EACCES`, `EROFS`). Source: access(2), W_OK.
-   */
+  /** Rejects with `FsError` (`ENOENT`, `EACCES`, `EROFS`) unless this process may write to the file or folder. Source: access(2), W_OK. */
   checkWritable(path: string): Promise<void>;
   /** Makes renames, creations and removals in this folder durable. */
   syncDirectory(path: string): Promise<void>;

@@ -76,7 +76,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 
 /** Others read it: arguments of the program may hold secrets. */
 async function portHolder(host: string, port: number): Promise<string | null> {
-  const { holderOf } = await import("./doctor/machine-facts.ts");
+  const { holderOf } = await import("../../base/runtime/real/machine.ts");
   const holder = holderOf(host, port);
   return holder === null ? null : `${basename(holder.command.split(" ")[0] ?? "")} (process ${holder.pid})`;
 }

@@ -1,7 +1,9 @@
 /** Asks nimbus about a topology: its workers, its errors, its failed tuples, and how long its tuples take. */
+
 import { type ComponentError, freshErrors } from "../../../provision/index.ts";
 import type { Runtime } from "../../base/index.ts";
 import type { Calls } from "../../rpc/index.ts";
+import { topologyHostKey } from "../../topology/index.ts";
 import type { Nimbus, TopologyInfo, TopologySummary } from "../../wire/thrift/index.ts";
 
 export interface TopologyFacts {
@@ -37,7 +39,7 @@ export async function topologyFacts(
   const messageSecs = Number(conf["topology.message.timeout.secs"] ?? 30);
   const errors = freshErrors(info, clock.nowMs() / 1000);
   const hasStarted = info.executors.some(({ stats }) => stats !== undefined);
-  const host = conf["storm-lab.topology.host"];
+  const host = conf[topologyHostKey];
   const facts = { id, name, status, wantedWorkers, workers, messageSecs, hasStarted, errors, spouts: spoutsOf(info) };
   return typeof host === "string" ? { ...facts, host } : facts;
 }

@@ -1,4 +1,4 @@
-/** Does the work of `storm-lab init`. */
+/** Collects the answers of `storm-lab init` from its flags or from the wizard, and prints what was saved. */
 import { dirname, resolve } from "node:path";
 import {
   type ClusterSpec,
@@ -6,15 +6,14 @@ import {
   clusterFileOf,
   clusterJsonSchema,
   clusterNames,
-  converge,
-  copyOf,
   defaultSpec,
-  fileAt,
   getTraits,
-  layOut,
   type Place,
   parseClusterFile,
-  withClusterLock,
+  readForEditing,
+  requireCreatable,
+  saveAndStartCluster,
+  saveCluster,
 } from "../../../../provision/index.ts";
 import { exitCodes, isStormLabError, shellWord } from "../../../base/index.ts";
 import { requireJava } from "../../../doctor/preflight.ts";
@@ -24,13 +23,15 @@ import {
   answersGiven,
   answersWith,
   type Draft,
+  draftOf,
   freeName,
+  keepsTheRest,
   newDraft,
   wizardSay,
 } from "../../../tui/wizard/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { answer, commandSay, tellPerson, warn } from "../texts.ts";
-import { nameMissing, nameTaken, openDraft, requireWritable } from "./init-file.ts";
+import { cannotKeep, nameMissing, nameTaken } from "./init-errors.ts";
 import { localUser } from "./open-hosts.ts";
 import { openPlace } from "./place.ts";
 import { createUpCallbacks, nextCommands, printUpResult } from "./up-output.ts";
@@ -43,7 +44,8 @@ export async function runInit(context: CommandContext, input: CommandInput): Pro
   }
   const place = openPlace(context, "init");
   const given = await answersGiven(place.runtime, input.options);
-  if (given.engine === "apache-storm" && given.target !== "ssh") await lookForJava(context, place);
+  const { usesHostList } = getTraits({ target: given.target ?? defaultSpec.target });
+  if (given.engine === "apache-storm" && !usesHostList) await lookForJava(context, place);
   return (input.options.edit === true ? edit : create)(context, input, place, given);
 }
 
@@ -62,7 +64,7 @@ async function create(context: CommandContext, input: CommandInput, place: Place
   const asked = answersWith(newDraft.start, given);
   await parseClusterFile(newDraft.fileOf(asked), null);
   const writes = asked.ending !== "print";
-  if (writes) await requireWritable(place, resolve(file));
+  if (writes) await requireCreatable(place, resolve(file));
   if (given.name !== undefined && names.includes(given.name) && writes) throw nameTaken(given.name);
   const target: Target = { draft: newDraft, file: resolve(file), isThere: false, yes: true };
   if (!mayAsk(context, input)) {
@@ -76,7 +78,9 @@ async function create(context: CommandContext, input: CommandInput, place: Place
 
 async function edit(context: CommandContext, input: CommandInput, place: Place, given: Partial<Answers>) {
   const [file, names] = [String(input.options.file), await clusterNames(place)];
-  const draft = await openDraft(place, file);
+  const { text, spec } = await readForEditing(place, file);
+  const draft = draftOf(text, spec, file);
+  if (!(await keepsTheRest(draft))) throw cannotKeep(file);
   const { name } = draft.start;
   const isThere = names.includes(name);
   // An existing cluster keeps its name, since another name would make another cluster.
@@ -97,7 +101,7 @@ async function withDefaultHome(context: CommandContext, place: Place, draft: Dra
   const { start } = draft;
   const answers = answersWith(start, given);
   const isChosen = given.home !== undefined || start.home !== defaultSpec.home;
-  if (answers.target !== "ssh" || start.target === "ssh" || isChosen) return answers;
+  if (!getTraits(answers).usesHostList || getTraits(start).usesHostList || isChosen) return answers;
   const home = await chooseDefaultHome(place.runtime.fs, localUser(), draft.specOf(answers).hosts);
   if (home === null) warn(context, commandSay(context)("noCommonHome", { home: answers.home }));
   return { ...answers, home: home ?? answers.home };
@@ -125,16 +129,14 @@ export async function finish(
     context.stdout.write(text);
     return exitCodes.done;
   }
-  if (file !== null) await place.runtime.fs.writeFile(file, Buffer.from(text));
   const { name } = answers;
-  const kept = file === null ? { text, source: null } : await fileAt(place, name, file, text);
+  const request = { name, text, path: file };
   if (answers.ending === "up") {
-    const callbacks = createUpCallbacks(context);
-    printUpResult(context, await withClusterLock(place, name, () => converge(place, name, kept, { yes }, callbacks)));
+    printUpResult(context, await saveAndStartCluster(place, request, { yes }, createUpCallbacks(context)));
     tellPerson(context, await nextCommands(context, place, name));
     return exitCodes.done;
   }
-  if (!isThere) await withClusterLock(place, name, () => layOut(place, spec, copyOf(kept)));
+  await saveCluster(place, request, isThere);
   tellSaved(context, place, spec, file ?? clusterFileOf(place, name), isThere);
   return exitCodes.done;
 }

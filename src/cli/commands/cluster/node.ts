@@ -18,7 +18,7 @@ export const nodeCommand: CommandSpec = {
     const write = (line: unknown) => context.stdout.write(`${writeJson(line)}\n`);
     const examine: Parameters<typeof serveNode>[0]["examine"] = async (layout, withFiles) => {
       const { examinePart } = await import("../../../doctor/index.ts");
-      const { thisMachine } = await import("../doctor/machine-facts.ts");
+      const { thisMachine } = await import("../../../base/runtime/real/machine.ts");
       return examinePart(place, thisMachine, layout, withFiles ? [place.home, homedir()] : null);
     };
     await serveNode({ place, interrupted: context.interrupted, write, examine }, await text(process.stdin));

@@ -105,7 +105,7 @@ export function placeOf(context: CommandContext, own: Runtime, { onlyLooks = fal
     program: ownCommand(),
     executable: file,
     hosts,
-    portHolder: async (host, port) => (await import("../doctor/machine-facts.ts")).holderOf(host, port),
+    portHolder: async (host, port) => (await import("../../../base/runtime/real/machine.ts")).holderOf(host, port),
   };
 }
 

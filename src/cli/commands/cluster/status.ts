@@ -1,7 +1,7 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { exitCodes, shellWord, visibleText } from "../../../base/index.ts";
-import { table, translateScheduling } from "../../../language/index.ts";
+import { table } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { commandSay, markOf, tableText } from "../texts.ts";
 import { clusterOption, fileOption, meantLayout, openPlace } from "./place.ts";
@@ -39,11 +39,12 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
     context.stdout.write(
       `${JSON.stringify({ ...status, parts: status.parts.map(({ well, text }) => ({ well, text: text.en })) })}\n`,
     );
-  else show(context, status);
+  else await show(context, status);
   return input.options.exitCode === true && !status.well ? exitCodes.noCluster : exitCodes.done;
 }
 
-function show(context: CommandContext, status: ClusterStatus): void {
+async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
+  const { describeScheduling } = await import("../../../../provision/index.ts");
   const { stdout, globals } = context;
   const say = commandSay(context);
   stdout.write(`${say("cluster", { name: status.name })}\n`);
@@ -55,8 +56,7 @@ function show(context: CommandContext, status: ClusterStatus): void {
     `${workers}${isJava ? " (Java)" : ""}`,
     String(executors),
     say("seconds", { seconds: uptimeSecs }),
-    // The lines above have told why a scheduler failed.
-    translateScheduling(scheduling.replace(/\. The scheduler failed.*/s, ""), globals.language),
+    describeScheduling(scheduling, globals.language),
   ]);
   const heads = [
     "topology",

@@ -18,7 +18,7 @@ export async function askForCluster(
   asked: Pick<WizardOptions, "draft" | "given" | "isThere">,
 ): Promise<Answers | null> {
   const { runWizard, wizardSay } = await import("../../../tui/wizard/index.ts");
-  const { openFilesMax } = await import("../doctor/machine-facts.ts");
+  const { openFilesMax } = await import("../../../base/runtime/real/machine.ts");
   const { globals, stdout, interrupted } = context;
   const say = wizardSay(globals.language, globals.ascii);
   const answers = await runWizard({

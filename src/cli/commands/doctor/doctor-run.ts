@@ -3,6 +3,7 @@ import { homedir } from "node:os";
 import { resolve } from "node:path";
 import type * as provision from "../../../../provision/index.ts";
 import { exitCodes } from "../../../base/index.ts";
+import { thisMachine } from "../../../base/runtime/real/machine.ts";
 import * as doctor from "../../../doctor/index.ts";
 import { speaker } from "../../../language/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
@@ -11,7 +12,6 @@ import { requireNewFile } from "../new-file.ts";
 import { version } from "../version.ts";
 import { applyFixes } from "./apply-fixes.ts";
 import { type DoctorSay, doctorSays } from "./doctor-texts.ts";
-import { type Examined, examineAll, examineFiles } from "./examine.ts";
 import { hostData, hostLines } from "./host-lines.ts";
 import { showFindings } from "./show-findings.ts";
 
@@ -23,8 +23,8 @@ export async function runDoctor(context: CommandContext, input: CommandInput): P
   const files = [input.args.files ?? []].flat().map((path) => resolve(path));
   const examined =
     files.length > 0
-      ? await examineFiles(place, files)
-      : await examineAll(place, namedCluster(input), input.options.report !== undefined);
+      ? await doctor.examineFiles(place, thisMachine, files)
+      : await doctor.examineAll(place, thisMachine, namedCluster(input), input.options.report !== undefined);
   const { findings, hosts } = examined;
   const lost = hosts.flatMap((one) => one.lost);
   const told = [
@@ -59,7 +59,7 @@ function showData(
 async function report(
   context: CommandContext,
   place: provision.Place,
-  { layouts, configurations, files: masked, facts }: Examined,
+  { layouts, configurations, files: masked, facts }: doctor.Examined,
   findings: readonly doctor.ToldFinding[],
   file: string,
   say: DoctorSay,

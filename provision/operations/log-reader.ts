@@ -1,7 +1,7 @@
 /**
  * Reads one log together with its rotated files (`worker.log.1` is the previous one): the last entries, and those that are appended later.
  */
-import { type FileHandle, open, stat } from "node:fs/promises";
+import { type FileHandle, type FileSystem, FsError } from "../../src/base/index.ts";
 
 /** A line with a time, and the lines without a time that follow it. */
 export interface LogEntry {
@@ -18,14 +18,16 @@ const searchedBytesMax = 64 * 1024 * 1024;
 const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.,]\d{3}) (?:.*?\[)?(TRACE|DEBUG|INFO|WARN|ERROR)\b/;
 
 export class LogReader {
+  readonly #fs: FileSystem;
   readonly #path: string;
   /** Identifies the file that is being read, since a new file may take its name. The next field tells how far it was read. */
-  #inode = 0;
+  #inode = "";
   #position = 0;
   /** A line whose end has not been written yet. */
   #begun: Buffer = Buffer.alloc(0);
 
-  constructor(path: string) {
+  constructor(fs: FileSystem, path: string) {
+    this.#fs = fs;
     this.#path = path;
   }
 
@@ -34,11 +36,11 @@ export class LogReader {
     let found: LogEntry[] = [];
     let left = searchedBytesMax;
     for (let number = 0; found.length < count && left > 0; number++) {
-      await using file = await openFile(number === 0 ? this.#path : `${this.#path}.${number}`);
+      await using file = await openFile(this.#fs, number === 0 ? this.#path : `${this.#path}.${number}`);
       if (file === null) break;
-      const { size, ino } = await file.stat();
-      if (number === 0) this.#begin(ino, size);
-      const text = (await bytesOf(file, Math.max(0, size - left), size)).toString("utf8");
+      const { size, inode } = file;
+      if (number === 0) this.#begin(inode, size);
+      const text = (await bytesOf(file.handle, Math.max(0, size - left), size)).toString("utf8");
       left -= size;
       found = [...entriesOf(text.split("\n")).filter(admits), ...found];
     }
@@ -50,14 +52,14 @@ export class LogReader {
    * comes first.
    */
   async more(): Promise<LogEntry[]> {
-    const now = await stat(this.#path).catch(() => null);
+    const now = await this.#fs.stat(this.#path).catch(() => null);
     if (now === null) return [];
     const parts = [this.#begun];
-    if (this.#inode !== 0 && now.ino !== this.#inode) {
+    if (this.#inode !== "" && now.inode !== this.#inode) {
       parts.push(await this.#rest(`${this.#path}.1`));
-      this.#begin(now.ino, 0);
+      this.#begin(now.inode, 0);
     } else if (now.size < this.#position) this.#position = 0;
-    this.#inode = now.ino;
+    this.#inode = now.inode;
     parts.push(await this.#rest(this.#path));
     const bytes = Buffer.concat(parts);
     const end = bytes.lastIndexOf("\n") + 1;
@@ -65,17 +67,17 @@ export class LogReader {
     return entriesOf(bytes.subarray(0, end).toString("utf8").split("\n"));
   }
 
-  #begin(inode: number, position: number): void {
+  #begin(inode: string, position: number): void {
     this.#inode = inode;
     this.#position = position;
   }
 
   async #rest(path: string): Promise<Buffer> {
-    await using file = await openFile(path);
+    await using file = await openFile(this.#fs, path);
     if (file === null) return Buffer.alloc(0);
-    const { size, ino } = await file.stat();
-    if (ino !== this.#inode) return Buffer.alloc(0);
-    const bytes = await bytesOf(file, this.#position, Math.min(size, this.#position + searchedBytesMax));
+    const { size, inode } = file;
+    if (inode !== this.#inode) return Buffer.alloc(0);
+    const bytes = await bytesOf(file.handle, this.#position, Math.min(size, this.#position + searchedBytesMax));
     this.#position += bytes.length;
     return bytes;
   }
@@ -100,16 +102,30 @@ export function entriesOf(lines: readonly string[]): LogEntry[] {
   return entries.map((entry) => ({ ...entry, text: entry.text.trimEnd() }));
 }
 
-async function openFile(path: string): Promise<FileHandle | null> {
-  try {
-    return await open(path);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
-    throw error;
+interface OpenFile extends AsyncDisposable {
+  readonly handle: FileHandle;
+  readonly inode: string;
+  readonly size: number;
+}
+
+/** Null: there is no such file. If the log is rotated while it is opened, it is opened again, so that `inode` belongs to `handle`. */
+async function openFile(fs: FileSystem, path: string): Promise<OpenFile | null> {
+  for (let before = await fs.stat(path); before !== null; ) {
+    const handle = await fs.open(path, "read").catch((error: unknown) => {
+      if (error instanceof FsError && error.code === "ENOENT") return null;
+      throw error;
+    });
+    if (handle === null) break;
+    const after = await fs.stat(path).catch(() => null);
+    if (after?.inode === before.inode)
+      return { handle, inode: after.inode, size: after.size, [Symbol.asyncDispose]: () => handle.close() };
+    await handle.close();
+    before = after;
   }
+  return null;
 }
 
 async function bytesOf(file: FileHandle, from: number, to: number): Promise<Buffer> {
-  const { bytesRead, buffer } = await file.read(Buffer.alloc(Math.max(0, to - from)), { position: from });
-  return buffer.subarray(0, bytesRead);
+  const buffer = Buffer.alloc(Math.max(0, to - from));
+  return buffer.subarray(0, await file.read(buffer, from));
 }

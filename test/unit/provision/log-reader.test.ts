@@ -2,12 +2,14 @@
 import assert from "node:assert/strict";
 import { appendFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { entriesOf, LogReader } from "../../../src/cli/commands/cluster/log-reader.ts";
+import { entriesOf, LogReader } from "../../../provision/operations/log-reader.ts";
+import { realRuntime } from "../../../src/base/index.ts";
 import { temporaryDirectory } from "../../kit/index.ts";
 
 const line = (second: number, text: string, level = "INFO") =>
   `2026-01-31 12:00:0${second}.000 STDIO print-executor[3, 3] [${level}] ${text}\n`;
 const texts = (entries: readonly { readonly text: string }[]) => entries.map(({ text }) => text.split("] ").at(-1));
+const { fs } = realRuntime({ name: "logs", self: { command: [] } });
 const all = () => true;
 
 describe("a log", () => {
@@ -30,16 +32,16 @@ describe("a log", () => {
     const path = folder.join("worker.log");
     await writeFile(`${path}.1`, line(1, "one") + line(2, "two"));
     await writeFile(path, line(3, "three") + line(4, "four", "ERROR"));
-    assert.deepEqual(texts(await new LogReader(path).last(3, all)), ["two", "three", "four"]);
-    assert.deepEqual(texts(await new LogReader(path).last(9, ({ level }) => level === "ERROR")), ["four"]);
-    assert.deepEqual(await new LogReader(folder.join("none.log")).last(3, all), []);
+    assert.deepEqual(texts(await new LogReader(fs, path).last(3, all)), ["two", "three", "four"]);
+    assert.deepEqual(texts(await new LogReader(fs, path).last(9, ({ level }) => level === "ERROR")), ["four"]);
+    assert.deepEqual(await new LogReader(fs, folder.join("none.log")).last(3, all), []);
   });
 
   it("goes on with what is appended, whole lines only, over a rotation", async () => {
     await using folder = await temporaryDirectory();
     const path = folder.join("worker.log");
     await writeFile(path, line(1, "one"));
-    const reader = new LogReader(path);
+    const reader = new LogReader(fs, path);
     await reader.last(1, all);
     assert.deepEqual(await reader.more(), []);
     const two = Buffer.from(line(2, "二"));

@@ -1,52 +1,35 @@
-/** Collects the facts about this machine that the doctor's checks need. */
+/** Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs. */
 import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
 import { mkdtemp, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import {
-  type ClusterLayout,
-  javaFactsHere,
-  type Place,
-  portProblem,
-  siteOf,
-  stalePidFiles,
-} from "../../../../provision/index.ts";
-import { messageOf } from "../../../base/index.ts";
-import type { Machine, MachineFacts, TakenPort } from "../../../doctor/index.ts";
+import { messageOf } from "../../errors.ts";
 
-/** What the doctor asks this machine while it examines files and clusters. */
-export const thisMachine: Machine = {
-  addressOf: (name) =>
+/** The doctor's `LocalMachine` describes each member. */
+export const thisMachine = {
+  addressOf: (name: string) =>
     lookup(name).then(
       ({ address }) => address,
       () => null,
     ),
-  freeBytes: (folder) =>
+  freeBytes: (folder: string) =>
     statfs(folder).then(
       ({ bavail, bsize }) => bavail * bsize,
       () => null,
     ),
+  readSystemFacts,
+  isAdminServer,
+  listProcesses: () => processIds().map((pid) => ({ pid, command: commandOf(pid) })),
 };
 
-/** `needed` are clusters whose stopped daemons will need their ports. */
-export async function gatherMachineFacts(
-  place: Place,
-  needed: readonly ClusterLayout[],
-  known: readonly ClusterLayout[],
-): Promise<MachineFacts> {
-  const path = nearestFolder(place.home);
+async function readSystemFacts(folder: string) {
+  const path = nearestFolder(folder);
   const { bavail, bsize } = await statfs(path);
-  // Nodes in containers use this machine's Java.
-  const software = [...needed, ...known].flatMap((layout) =>
-    siteOf(place, layout).javaSource === "host" ? [] : layout.software,
-  );
-  const local = known.flatMap((layout) => siteOf(place, layout).localLayout ?? []);
   return {
     nodeVersion: process.version,
     platform: process.platform,
     glibc: glibcVersion(),
-    ...(software.length === 0 ? { java: "unneeded" } : await javaFactsHere(place.runtime, software)),
     availableBytes: availableBytes(),
     openFilesMax: openFilesMax(),
     disk: { path, freeBytes: bavail * bsize },
@@ -55,17 +38,7 @@ export async function gatherMachineFacts(
       problem: await problemOf(async () => rmdirSync(await mkdtemp(join(tmpdir(), "storm-lab-doctor-")))),
     },
     hostName: { name: hostname(), problem: await problemOf(() => lookup(hostname())) },
-    nowMs: Date.now(),
-    takenPorts: (await Promise.all(needed.map((layout) => takenPorts(place, layout)))).flat(),
-    leftPidFiles: (await Promise.all(local.map((layout) => leftPidFiles(place, layout)))).flat(),
-    leftProcesses: leftProcesses(place.home, known),
   };
-}
-
-/** Pid files of known daemons do not matter, since a daemon writes its file again when it starts. */
-async function leftPidFiles(place: Place, layout: ClusterLayout): Promise<MachineFacts["leftPidFiles"]> {
-  const own = new Set(layout.daemons.map(({ pidFile }) => pidFile));
-  return (await stalePidFiles(place.runtime, layout)).filter(({ path }) => !own.has(path));
 }
 
 async function problemOf(work: () => Promise<unknown>): Promise<string | null> {
@@ -99,24 +72,6 @@ export function openFilesMax(): number | null {
   return limit === undefined ? null : Number(limit);
 }
 
-async function takenPorts(place: Place, layout: ClusterLayout): Promise<TakenPort[]> {
-  const rows = await siteOf(place, layout).list();
-  const own = new Set(
-    rows
-      .filter(({ state }) => state !== "stopped")
-      .flatMap(({ node, ports }) => ports.map((port) => `${node}:${port}`)),
-  );
-  const stopped = new Set(rows.filter(({ state }) => state === "stopped").map(({ id }) => id));
-  const found: TakenPort[] = [];
-  for (const { id, node, ports } of layout.daemons) {
-    for (const { host, port, use } of stopped.has(id) ? ports : []) {
-      if (own.has(`${node}:${port}`) || (await portProblem(place.runtime, host, port)) === null) continue;
-      found.push({ host, port, use, holder: holderOf(host, port), isAdminServer: await isAdminServer(host, port) });
-    }
-  }
-  return found;
-}
-
 const adminAnswerMs = 1000;
 
 /** Source: ZooKeeper's JettyAdminServer. /commands lists its commands. */
@@ -133,7 +88,7 @@ async function isAdminServer(host: string, port: number): Promise<boolean> {
  * Which process listens there; `0.0.0.0`: on any address. Processes of other users are not seen.
  * Source: proc(5): /proc/net/tcp names a socket's inode, /proc/PID/fd whose it is.
  */
-export function holderOf(host: string, port: number): TakenPort["holder"] {
+export function holderOf(host: string, port: number): { readonly pid: number; readonly command: string } | null {
   const wanted = port.toString(16).toUpperCase().padStart(4, "0");
   const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
   const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
@@ -149,17 +104,6 @@ export function holderOf(host: string, port: number): TakenPort["holder"] {
       return { pid, command: commandOf(pid) };
   }
   return null;
-}
-
-/** Finds daemons and workers of clusters in this home whose folders were deleted. */
-function leftProcesses(home: string, known: readonly ClusterLayout[]): MachineFacts["leftProcesses"] {
-  const names = new Set(known.map(({ spec }) => spec.name));
-  return processIds().flatMap((pid) => {
-    const command = commandOf(pid);
-    const at = command.includes("storm-lab") ? command.indexOf(`${home}/clusters/`) : -1;
-    const cluster = at < 0 ? "" : (command.slice(at + home.length + "/clusters/".length).split("/")[0] ?? "");
-    return cluster === "" || names.has(cluster) ? [] : [{ pid, command, cluster }];
-  });
 }
 
 function processIds(): number[] {

@@ -1,0 +1,90 @@
+/** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
+import { dirname, resolve } from "node:path";
+import { exitCodes, FsError, StormLabError } from "../../src/base/index.ts";
+import { type ClusterFile, copyOf } from "../cluster/file-copy.ts";
+import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
+import type { Place } from "../site/place.ts";
+import { fileAt } from "./cluster-file.ts";
+import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
+import { withClusterLock } from "./lock.ts";
+import { layOut } from "./up.ts";
+
+export interface InitRequest {
+  readonly name: string;
+  /** The text of a valid cluster.yaml. */
+  readonly text: string;
+  /** The file that gets the text. Null: the text is written only to the cluster's own folder. */
+  readonly path: string | null;
+}
+
+/** Writes the file, and starts nothing. Unless the cluster `exists`, it also writes its folder with start-all.sh and stop-all.sh. */
+export async function saveCluster(place: Place, request: InitRequest, exists: boolean): Promise<void> {
+  const spec = await parseClusterFile(request.text, "cluster.yaml");
+  const file = await writeClusterFile(place, request);
+  if (!exists) await withClusterLock(place, request.name, () => layOut(place, spec, copyOf(file)));
+}
+
+/** Writes the file, and brings the cluster up. See `converge` for the errors. */
+export async function saveAndStartCluster(
+  place: Place,
+  request: InitRequest,
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
+  const file = await writeClusterFile(place, request);
+  return withClusterLock(place, request.name, () => converge(place, request.name, file, options, callbacks));
+}
+
+/** Reads a cluster.yaml that will be changed. Rejects with the file's errors, and with SL-INIT-FOLDER. */
+export async function readForEditing(place: Place, file: string) {
+  const path = resolve(file);
+  const text = await clusterFileContent(place.runtime, path);
+  const spec = await parseClusterFile(text, file);
+  await requireWritable(place, path);
+  return { text, spec };
+}
+
+/** Checks that a new file can be created at `path`. Rejects with SL-CLUSTER-FILE-EXISTS and SL-INIT-FOLDER. */
+export async function requireCreatable(place: Place, path: string): Promise<void> {
+  if ((await place.runtime.fs.stat(path)) !== null) throw fileExists(path);
+  await requireWritable(place, dirname(path));
+}
+
+async function writeClusterFile(place: Place, { name, text, path }: InitRequest): Promise<ClusterFile> {
+  if (path === null) return { text, source: null };
+  await place.runtime.fs.writeFile(path, Buffer.from(text));
+  return fileAt(place, name, path, text);
+}
+
+function requireWritable({ runtime }: Place, path: string): Promise<void> {
+  return runtime.fs.checkWritable(path).catch((error: unknown) => {
+    throw error instanceof FsError ? notWritable(path, error) : error;
+  });
+}
+
+function notWritable(path: string, error: FsError): StormLabError {
+  return new StormLabError({
+    code: "SL-INIT-FOLDER",
+    what: { en: `nothing can be written to ${path} (${error.code})`, zh: `${path} 无法写入（${error.code}）` },
+    why: { en: "it is not there, or belongs to somebody else", zh: "它不存在，或属于别人" },
+    hint: {
+      en: "name another file with --file, or use --print and save the text yourself",
+      zh: "用 --file 换一个文件，或用 --print 打印出来，再放到想放的地方",
+    },
+    exitCode: exitCodes.preflight,
+    cause: error,
+  });
+}
+
+function fileExists(file: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CLUSTER-FILE-EXISTS",
+    what: { en: `${file} is there already`, zh: `${file} 已经存在` },
+    why: { en: "init overwrites nothing", zh: "init 不会覆盖任何文件" },
+    hint: {
+      en: "storm-lab up   uses it, storm-lab init --edit   changes it; or name another file with --file",
+      zh: "storm-lab up   使用它，storm-lab init --edit   修改它；或用 --file 换一个文件",
+    },
+    exitCode: exitCodes.conflict,
+  });
+}

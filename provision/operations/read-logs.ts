@@ -1,0 +1,139 @@
+/** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
+import { pause } from "../../src/base/index.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import type { Place } from "../site/place.ts";
+import type { Site } from "../site/site.ts";
+import { type Admits, type LogEntry, LogReader } from "./log-reader.ts";
+import { logSources } from "./log-sources.ts";
+import { siteOf } from "./site-of.ts";
+
+const pollMs = 200;
+/** How often it looks for new logs while it follows them. */
+const newSourcesMs = 1000;
+const levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
+
+export interface LogQuery {
+  /** A node, a role, a process or a topology. Default: all logs. */
+  readonly source?: string | undefined;
+  /** How many of the last entries are wanted. */
+  readonly count: number;
+  /** A valid regular expression that an entry must match. Default: every entry. */
+  readonly grep?: string | undefined;
+  /** The lowest level that is wanted, such as `warn`. Default: every level. */
+  readonly level?: string | undefined;
+  /** True: new entries are reported until `signal` aborts, or until the cluster's folder is deleted. */
+  readonly follow: boolean;
+  readonly signal: AbortSignal;
+}
+
+export interface NamedEntry {
+  /** Such as `nimbus1`, or `node2:6700 word-count-1-1767225600`. */
+  readonly name: string;
+  readonly entry: LogEntry;
+}
+
+/** `isMerged`: the entries come from several logs, so a reader needs their names. */
+export type OnLogEntry = (entry: NamedEntry, isMerged: boolean) => void;
+
+export interface LogsResult {
+  /** The nodes whose hosts did not answer. Their entries are missing. */
+  readonly lostNodes: readonly string[];
+  /** The error output of the first host, if no host has such a log. Otherwise null. */
+  readonly hostError: string | null;
+}
+
+/** Calls `onEntry` for each entry, oldest first. Rejects with SL-CLUSTER-TARGET, and with a host's error if the logs may be there. */
+export async function readLogs(
+  place: Place,
+  layout: ClusterLayout,
+  query: LogQuery,
+  onEntry: OnLogEntry,
+): Promise<LogsResult> {
+  const result = await readOnHosts(siteOf(place, layout), query, onEntry);
+  if (result === null) await readLocally(place, layout, query, onEntry);
+  return result ?? { lostNodes: [], hostError: null };
+}
+
+/** A line of `logs -o ndjson`. */
+interface LogLine {
+  readonly log: string;
+  readonly time: string | null;
+  readonly level: string | null;
+  readonly text: string;
+}
+
+/** Null: the cluster has no hosts, so its logs are on this machine. */
+async function readOnHosts(site: Site, query: LogQuery, onEntry: OnLogEntry): Promise<LogsResult | null> {
+  const { source, count, grep, level, follow, signal } = query;
+  const flags = Object.entries({ lines: count, grep, level }).flatMap(([name, value]) =>
+    value === undefined ? [] : [`--${name}`, String(value)],
+  );
+  const args = ["logs", ...(source === undefined ? [] : [source]), "--output", "ndjson", ...flags];
+  const all: NamedEntry[] = [];
+  const ran = await site.runOnHosts(follow ? [...args, "--follow"] : args, {
+    signal,
+    onLine: (json) => {
+      const line = JSON.parse(json) as LogLine;
+      const entry = { timeMs: line.time === null ? null : Date.parse(line.time), level: line.level, text: line.text };
+      if (follow) onEntry({ name: line.log, entry }, true);
+      else all.push({ name: line.log, entry });
+    },
+  });
+  if (ran === null) return null;
+  const { ended, lost } = ran;
+  const isMerged = new Set(all.map(({ name }) => name)).size > 1;
+  for (const entry of takeLast(all, count)) onEntry(entry, isMerged);
+  const isFound = ended.some(({ code }) => code === 0);
+  // The logs may be on a host that did not answer.
+  if (!isFound && lost[0] !== undefined) throw lost[0].error;
+  return { lostNodes: lost.map(({ node }) => node), hostError: isFound ? null : (ended[0]?.stderr ?? "") };
+}
+
+async function readLocally(place: Place, layout: ClusterLayout, query: LogQuery, onEntry: OnLogEntry): Promise<void> {
+  const { source, count, follow, signal } = query;
+  const { fs, clock, timers } = place.runtime;
+  const admits = createFilter(query);
+  const readers = new Map<string, { readonly name: string; readonly reader: LogReader }>();
+  const addNewLogs = async (): Promise<void> => {
+    for (const { name, path } of await logSources(place, layout, source))
+      if (!readers.has(path)) readers.set(path, { name, reader: new LogReader(fs, path) });
+  };
+  /** Reports the last `max` of the entries that `read` finds in all logs. */
+  const report = async (read: (reader: LogReader) => Promise<LogEntry[]>, max = Number.POSITIVE_INFINITY) => {
+    const all: NamedEntry[] = [];
+    for (const { name, reader } of readers.values()) for (const entry of await read(reader)) all.push({ name, entry });
+    for (const entry of takeLast(all, max)) onEntry(entry, readers.size > 1);
+  };
+  await addNewLogs();
+  await report((reader) => reader.last(count, admits), count);
+  let listedMs = clock.monotonicMs();
+  while (follow && !signal.aborted) {
+    await report(async (reader) => (await reader.more()).filter(admits));
+    if (clock.monotonicMs() - listedMs >= newSourcesMs) {
+      listedMs = clock.monotonicMs();
+      if ((await fs.stat(layout.folder)) === null) break;
+      await addNewLogs();
+    }
+    await pause(timers, pollMs, signal);
+  }
+}
+
+/** Sorts entries by time, and returns the last `count`. An entry without a time stays where it is in its log. */
+function takeLast(entries: readonly NamedEntry[], count: number): NamedEntry[] {
+  const lastMs = new Map<string, number>();
+  const timed = entries.map((named) => {
+    const ms = named.entry.timeMs ?? lastMs.get(named.name) ?? 0;
+    lastMs.set(named.name, ms);
+    return { named, ms };
+  });
+  return timed
+    .sort((a, b) => a.ms - b.ms)
+    .slice(Math.max(0, entries.length - count))
+    .map(({ named }) => named);
+}
+
+function createFilter({ grep, level }: LogQuery): Admits {
+  const pattern = grep === undefined ? null : new RegExp(grep, "u");
+  const least = level === undefined ? 0 : levels.indexOf(level.toUpperCase());
+  return (entry) => levels.indexOf(entry.level ?? "INFO") >= least && (pattern === null || pattern.test(entry.text));
+}
