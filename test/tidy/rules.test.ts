@@ -7,11 +7,20 @@ import { doorRules } from "./rules/doors.ts";
 import { languageRules } from "./rules/language.ts";
 import { nameRules } from "./rules/names.ts";
 import { outsideWorldRules } from "./rules/outside-world.ts";
+import { siteRules } from "./rules/site.ts";
 import { sizeRules } from "./rules/size.ts";
 import { testRules } from "./rules/tests.ts";
 import { wordRules } from "./rules/words.ts";
 
-const codeRules = [...doorRules, ...sizeRules, ...outsideWorldRules, ...languageRules, ...nameRules, ...testRules];
+const codeRules = [
+  ...doorRules,
+  ...sizeRules,
+  ...outsideWorldRules,
+  ...languageRules,
+  ...nameRules,
+  ...testRules,
+  ...siteRules,
+];
 
 describe("every file of code", () => {
   holds(codeRules, codeFiles);
