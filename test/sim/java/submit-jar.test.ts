@@ -39,7 +39,7 @@ async function setUp(java: Java, compiledFor?: number) {
     const context: SubmitJarContext = {
       ...{ runtime, labHome: "/lab", confFile: null, isBehindJump: false, signal: controller.signal },
       client: new NimbusClient({ runtime, conf: new StormConf({ "nimbus.seeds": ["nimbus"] }) }),
-      site: { isHere: true, hasHosts: false, software: [] },
+      site: { javaSource: "local", sharesDownloads: true, software: [] },
       openPrivateRuntime: () => runtime,
       onEvent: (event) => events.push(event),
       ...changes,

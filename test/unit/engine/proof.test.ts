@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { FolderAsked, FolderLab } from "../../../labs/engine/index.ts";
-import { proveLab, type StageReport } from "../../../labs/engine/index.ts";
 import type { Mistake, Proof } from "../../../labs/engine/lab.ts";
+import { proveLab, type StageReport } from "../../../labs/engine/verify.ts";
 import { interruption, pause, type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
 
 const folder = "/student";
