@@ -24,4 +24,4 @@ export type { JavaEvent, StormInstallEvent } from "./context.ts";
 export { classesInJar } from "./jar-classes.ts";
 export { javaOptions } from "./jvm.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
-export { type SubmitJarContext, type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";
+export { submitJar } from "./submit/submit-jar.ts";

@@ -12,7 +12,7 @@ export interface ProgressOptions {
 }
 
 export interface CompletionOptions {
-  /** Ends the run early. Its components are still closed. */
+  /** Ends the run early. The components are still closed. */
   readonly signal: AbortSignal;
   /** Null: nobody watches. */
   readonly progress: ProgressOptions | null;

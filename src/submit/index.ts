@@ -3,5 +3,5 @@
  * submitted by `src/java`.
  */
 export { waitForAssignment } from "./assignment.ts";
-export type { DryRun, SubmitContext, SubmitEvent, SubmittedTopology } from "./context.ts";
-export { type SubmitFileOptions, type SubmittedFromFile, submitFile } from "./submit-file.ts";
+export type { DryRun, SubmitEvent, SubmittedTopology } from "./context.ts";
+export { type SubmittedFromFile, submitFile } from "./submit-file.ts";

@@ -1,4 +1,4 @@
-/** Runs the program in a jar without a cluster. This entry point loads nimbus' statistics and a ZooKeeper server, which `submit` does not need. */
+/** Runs the program in a jar without a cluster. Only this entry point loads nimbus and ZooKeeper. */
 export { javaOptions } from "../jvm.ts";
 export { prepareLocalJar } from "./local-jar.ts";
 export type { JavaProgram } from "./local-run.ts";

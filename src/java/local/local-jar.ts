@@ -21,8 +21,8 @@ export interface LocalJar {
 const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
 
 /**
- * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM, SL-JAR-JAVA,
- * SL-APACHE-JAVA and SL-APACHE-HOME.
+ * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM,
+ * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
 export async function prepareLocalJar(
   context: JavaContext<StormInstallEvent>,

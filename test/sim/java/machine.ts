@@ -1,4 +1,4 @@
-/** A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. Its `java` is a function of the test. */
+/** A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. The test gives `java` as a function. */
 import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
 import { zipFiles } from "../../../src/code/index.ts";
 
