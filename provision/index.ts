@@ -9,10 +9,10 @@ import type { Host, ProgramFile } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/base/index.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
-export { getSoftware, isThere } from "./apache/get-software.ts";
-export { type JavaFacts, javaFactsHere, javaHere, javaMin } from "./apache/java.ts";
-export { javaOfNode } from "./apache/java-of-node.ts";
+export { getSoftware, install, isThere } from "./apache/get-software.ts";
+export { type Java, type JavaFacts, javaFactsHere, javaHere, javaMin } from "./apache/java.ts";
 export { jarProcess, stormProcess, zooKeeperProcess } from "./apache/java-words.ts";
+export { submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,
   type ArtifactRepository,
@@ -22,7 +22,6 @@ export {
   projectFile,
 } from "./apache/maven.ts";
 export { packSoftware, unpackSoftware } from "./apache/pack.ts";
-export { launcherClass, writeLauncher, writeSubmitterLogging } from "./apache/shared-files.ts";
 export {
   type ApacheSoftware,
   apacheStormVersion,
@@ -54,12 +53,11 @@ export {
 export { type Footprint, footprint } from "./cluster/memory.ts";
 export { openPortLines, portRanges } from "./cluster/open-ports.ts";
 export { clusterFileContent, parseClusterFile, readClusterFile } from "./cluster/read-cluster-file.ts";
-export { ownRootOf } from "./cluster/storm-yaml.ts";
+export { getTraits } from "./cluster/target-traits.ts";
 export { clusterFileText } from "./cluster/template.ts";
 export { chooseDefaultHome } from "./hosts/default-home.ts";
 export { couldMake, type MissingNames, missingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, sshEntryOf } from "./hosts/host-pool.ts";
-export { examineNodes } from "./hosts/host-site.ts";
 export { type HostFacts, type HostLook, hostFacts, lookAtHosts } from "./hosts/preflight/host-facts.ts";
 export { processorOf, requireProgram } from "./hosts/program.ts";
 export { serveNode } from "./hosts/serve-node.ts";
@@ -68,13 +66,28 @@ export { portProblem } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
 export { pathWithStormLab } from "./machine/own-command.ts";
 export { runTool } from "./machine/tool.ts";
-export { adoptCluster } from "./operations/adopt.ts";
+export { adoptFromFile } from "./operations/adopt-from-file.ts";
 export { busyPort } from "./operations/busy-ports.ts";
+export {
+  type ClusterRequest,
+  ensureUp,
+  reload,
+  type ScaleChange,
+  scale,
+  up,
+  upgrade,
+  useDefaultScheduler,
+} from "./operations/change-cluster.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
+export { fileToChange, runningFile } from "./operations/cluster-file.ts";
+export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
+export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { freePortBlock } from "./operations/free-ports.ts";
+export { readForEditing, requireCreatable, saveAndStartCluster, saveCluster } from "./operations/init.ts";
 export { withClusterLock } from "./operations/lock.ts";
-export { type LogSource, logSources } from "./operations/log-sources.ts";
+export { logSources } from "./operations/log-sources.ts";
+export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { engineThere } from "./operations/refuse-move.ts";
 export { workerResults } from "./operations/results.ts";
 export { siteOf, siteToRemove } from "./operations/site-of.ts";
@@ -82,16 +95,17 @@ export {
   type ClusterStatus,
   type ComponentError,
   clusterStatus,
+  describeScheduling,
   freshErrors,
   newestError,
 } from "./operations/status.ts";
-export { layOut, prepareChange, prepareUp } from "./operations/up.ts";
-export { endingsOf, type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
+export { prepareClient } from "./operations/stored-state.ts";
+export { prepareChange, prepareUp } from "./operations/up.ts";
+export { type Plan, type PlanStep, stepsOf } from "./plan/actions.ts";
 export { askAnyNimbus } from "./processes/ask-nimbus.ts";
 export { networkFaults } from "./processes/fault-file.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { removeStalePidFile, stalePidFiles } from "./processes/stale-pid-files.ts";
-export { lastWordsIn, requireNewPorts } from "./processes/start-errors.ts";
 export type { Ended, Host, Hosts, PersonsTerminal, RunOptions } from "./site/host.ts";
 export {
   clusterFileOf,
@@ -107,19 +121,17 @@ export {
   connectString,
   type EnsembleLayout,
   layoutEnsemble,
-  type Seat,
   serversMax,
 } from "./zookeeper-ensemble/layout.ts";
 export {
-  readEnsemble,
-  requireFreePorts,
-  runningPid,
-  type ServerStatus,
-  startSeat,
-  statusOf,
-  stopSeat,
-} from "./zookeeper-ensemble/servers.ts";
-export { writeEnsemble } from "./zookeeper-ensemble/tree.ts";
+  ensembleStatus,
+  launchEnsemble,
+  type ServerSelection,
+  selectServers,
+  startServers,
+  stopServers,
+} from "./zookeeper-ensemble/operations.ts";
+export type { ServerStatus } from "./zookeeper-ensemble/servers.ts";
 
 /** Returns the JSON Schema of cluster.yaml, for editors. */
 export async function clusterJsonSchema(): Promise<unknown> {

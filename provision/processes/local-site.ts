@@ -8,20 +8,23 @@ import { localStateOf, logFolderOf } from "../cluster/storm-yaml.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
-import { planDown, planUp, planUpgrade } from "../plan/make-plan.ts";
+import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
 import type { Place } from "../site/place.ts";
 import type { ApplyDownOptions, ApplyUpOptions, PreparedUp, ProcessRow, Site } from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
 import { listProcesses } from "./list-processes.ts";
 import { observe, observeProcesses } from "./observe.ts";
-import { requireFreePorts } from "./start-errors.ts";
+import { requireFreePorts, requireNewPorts } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
 export class LocalSite implements Site {
   readonly software: readonly ApacheSoftware[];
-  readonly isHere = true;
-  readonly hasHosts = false;
+  readonly javaSource = "local";
+  readonly sharesDownloads = true;
+  readonly installsProgram = false;
+  readonly hasFirewalls = false;
+  readonly localLayout: ClusterLayout;
   readonly #place: Place;
   readonly #layout: ClusterLayout;
 
@@ -29,6 +32,7 @@ export class LocalSite implements Site {
     this.#place = place;
     this.#layout = layout;
     this.software = layout.software;
+    this.localLayout = layout;
   }
 
   async planUp(clusterFile: string, upgrade = false): Promise<PreparedUp> {
@@ -55,9 +59,7 @@ export class LocalSite implements Site {
     const fresh = starts.filter(({ id }) => !stops.has(id));
     await requireFreePorts(this.#place, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
-    const checkpoint = () => {
-      if (interrupted.aborted) throw upInterrupted();
-    };
+    const checkpoint = createCheckpoint(interrupted);
     await applyPlan(runtime, plan, {
       onStep,
       checkpoint,
@@ -72,9 +74,7 @@ export class LocalSite implements Site {
   }
 
   verify(interrupted: AbortSignal): Promise<void> {
-    const checkpoint = () => {
-      if (interrupted.aborted) throw upInterrupted();
-    };
+    const checkpoint = createCheckpoint(interrupted);
     return verifyCluster(this.#place.runtime, this.#layout, { checkpoint, isUnchanged: true });
   }
 
@@ -99,6 +99,19 @@ export class LocalSite implements Site {
     return listProcesses(this.#place.runtime, this.#layout);
   }
 
+  listPortHolders(): Promise<ProcessRow[]> {
+    return this.list();
+  }
+
+  requireNewPorts(wanted: ClusterLayout): Promise<void> {
+    return requireNewPorts(this.#place, this.#layout, wanted);
+  }
+
+  /** No node has a machine of its own. */
+  examineNodes(): Promise<never[]> {
+    return Promise.resolve([]);
+  }
+
   async start(rows: readonly ProcessRow[]): Promise<string[]> {
     const { runtime } = this.#place;
     const wanted = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
@@ -107,10 +120,9 @@ export class LocalSite implements Site {
     return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
   }
 
-  /** Nimbus would move workers, so it ends first. A supervisor would restart its workers, so it ends before them. */
   async stop(rows: readonly ProcessRow[]): Promise<string[]> {
     const stopped: string[] = [];
-    for (const role of ["nimbus", "prometheus", "ui", "drpc", "supervisor", "worker", "zookeeper"]) {
+    for (const role of stopOrder) {
       const processes = await this.#running(rows.filter((row) => row.role === role));
       await Promise.all(processes.map((process) => endProcess(this.#place.runtime, process)));
       stopped.push(...processes.map(({ id }) => id));
@@ -162,6 +174,13 @@ function onlyFiles({ summary, actions }: Plan): Plan {
   return {
     summary,
     actions: actions.filter(({ kind }) => kind === "folder" || kind === "restrict" || kind === "file"),
+  };
+}
+
+/** Returns a function that throws SL-UP-INTERRUPTED once the signal has aborted. */
+function createCheckpoint(interrupted: AbortSignal): () => void {
+  return () => {
+    if (interrupted.aborted) throw upInterrupted();
   };
 }
 

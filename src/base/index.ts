@@ -18,8 +18,8 @@ export {
   StormLabError,
 } from "./errors.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
+export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
 export { FrameCutter } from "./frame-cutter.ts";
-export { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 export type { LogLine, LogSink } from "./log.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
@@ -47,6 +47,7 @@ export { Gates } from "./runtime/faults/gates.ts";
 export { ForwardingSocket } from "./runtime/forwarding-socket.ts";
 export { carriedFiles, joinFiles } from "./runtime/real/carried-files.ts";
 export { asNodeVariable } from "./runtime/real/environment.ts";
+export { realFileSystem } from "./runtime/real/file-system.ts";
 export { outputSink } from "./runtime/real/log-sinks.ts";
 export { networkOf } from "./runtime/real/network-of.ts";
 export { cutLines } from "./runtime/real/output-lines.ts";
@@ -94,6 +95,6 @@ export { SimulatedWorld } from "./runtime/simulated/world.ts";
 export type { Thread, ThreadEnd, Threads } from "./runtime/threads.ts";
 export { hiddenText, isSecretName, secretsIn, withoutSecrets } from "./secrets.ts";
 export { shellWord } from "./shell-word.ts";
-export { shortageOf } from "./shortage.ts";
+export { diskFullPrefix, notEnoughSlots, shortageOf } from "./shortage.ts";
 export { readTar, type TarContent, type TarEntry, type TarFile, tarEnd, tarEntry, tarOf, textFile } from "./tar.ts";
 export { markupText, shortened, visiblePrint, visibleText } from "./visible-text.ts";

@@ -30,22 +30,6 @@ export const cliErrorCodes: ErrorCodes = {
     hint: "Answer with y, or give --yes; --keep-data keeps the data.",
     zh: { meaning: "这条命令会删除数据，而你还没有确认。", hint: "回答 y，或加上 --yes；--keep-data 会保留数据。" },
   },
-  "SL-CLASS-NONE": {
-    meaning: "The command needs a class, but this machine neither serves one nor has joined one.",
-    hint: "Teachers: storm-lab class serve. Students: storm-lab class join WORD.",
-    zh: {
-      meaning: "这条命令需要一个课堂，但本机既没有开放课堂，也没有加入课堂。",
-      hint: "老师：storm-lab class serve。学生：storm-lab class join WORD。",
-    },
-  },
-  "SL-CLASS-PORT": {
-    meaning: "class serve cannot listen on the port that the students connect to.",
-    hint: "End the other class serve or program, or give --port; students then join again with the new word.",
-    zh: {
-      meaning: "class serve 无法在学生连接的端口上监听。",
-      hint: "结束另一个 class serve 或占用端口的程序，或用 --port 换一个端口，学生再用新口令加入。",
-    },
-  },
   "SL-CLUSTER-EXISTS": {
     meaning: "Another cluster already has the name that you gave to init.",
     hint: "Choose another --name. `storm-lab clusters` lists the names that are taken.",
@@ -59,11 +43,6 @@ export const cliErrorCodes: ErrorCodes = {
     hint: "Add the option that the error names.",
     zh: { meaning: "init 缺少一项没有默认值的设置，而当前没有终端可以提问。", hint: "加上错误信息里指出的选项。" },
   },
-  "SL-INIT-FOLDER": {
-    meaning: "init cannot write its file: the folder is not there, or may not be written to.",
-    hint: "Name another file with --file.",
-    zh: { meaning: "init 无法写出文件：文件夹不存在，或没有写权限。", hint: "用 --file 换一个文件。" },
-  },
   "SL-INIT-EDIT": {
     meaning:
       "init --edit cannot change a file that uses YAML anchors (& and *): one change would affect several lines.",
@@ -71,59 +50,6 @@ export const cliErrorCodes: ErrorCodes = {
     zh: {
       meaning: "文件里有几行共用同一个值（YAML 的 & 和 *），init --edit 修改它会丢失内容。",
       hint: "用编辑器修改它，然后运行 storm-lab up --file FILE。",
-    },
-  },
-  "SL-CLUSTER-FILE-EXISTS": {
-    meaning: "The file that init should write exists already.",
-    hint: "Use the file as it is, or name another one with --file.",
-    zh: { meaning: "init 要写的文件已经存在。", hint: "直接使用它，或用 --file 换一个文件名。" },
-  },
-  "SL-TOPOLOGY-NAME-TAKEN": {
-    meaning: "A topology of this name runs on the cluster, or the name has characters that Storm does not allow.",
-    hint: "Submit under another name with --name; or kill the old one, if it is yours.",
-    zh: {
-      meaning: "集群上已经有同名的 topology 在运行，或名字里有 Storm 不允许的字符。",
-      hint: "用 --name 换个名字提交；如果旧的 topology 是你的，也可以先终止它。",
-    },
-  },
-  "SL-JAR-CLASS": {
-    meaning: "The command names no class that submits the topology, or the jar does not have that class.",
-    hint: "Write the class's full name after the jar: storm-lab submit APP.jar org.example.WordCountTopology.",
-    zh: {
-      meaning: "没有指定提交 topology 的主类，或 jar 里没有这个类。",
-      hint: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
-    },
-  },
-  "SL-JAR-STORM": {
-    meaning: "A jar contains Apache Storm's own classes. Workers have them already, and two copies conflict.",
-    hint: "Set Storm's scope to `provided` in pom.xml, and build the jar again.",
-    zh: {
-      meaning: "jar 里包含 Apache Storm 自己的类。worker 已有这些类，两份会冲突。",
-      hint: "在 pom.xml 里把 Storm 的 scope 写成 provided，再重新构建 jar。",
-    },
-  },
-  "SL-JAR-JAVA": {
-    meaning: "A jar was compiled for a newer Java than this machine or a node has.",
-    hint: "Set maven.compiler.release in pom.xml to the older Java and build the jar again, or install the newer Java.",
-    zh: {
-      meaning: "编译 jar 所用的 Java 版本比本机或节点上的新。",
-      hint: "把 pom.xml 里的 maven.compiler.release 设为较旧的版本并重新构建 jar，或安装较新的 Java。",
-    },
-  },
-  "SL-JAR-FAILED": {
-    meaning: "A Java program ended with an error. The message of Java tells why.",
-    hint: "Correct the program, or write its arguments after its class.",
-    zh: {
-      meaning: "Java 程序出错退出了，原因见 Java 的输出。",
-      hint: "改正程序，或在类名后面写上它需要的参数。",
-    },
-  },
-  "SL-PLOT-NOTHING": {
-    meaning: "The ui daemon has no curves of this topology. It keeps them for an hour, in its memory.",
-    hint: "Check the name with `storm-lab list`. A new topology needs some seconds until its workers report numbers.",
-    zh: {
-      meaning: "UI 守护进程没有这个 topology 的曲线。它只在内存里保留一小时。",
-      hint: "用 storm-lab list 核对名字。新的 topology 要过几秒，worker 才会报告数字。",
     },
   },
   "SL-PROMETHEUS-MISSING": {
@@ -165,37 +91,6 @@ export const cliErrorCodes: ErrorCodes = {
       hint: "docs/storm-yaml.md 列出所有配置项；--config 可以指定别的文件。",
     },
   },
-  "SL-BUNDLE-DAMAGED": {
-    meaning:
-      "A bundle was cut off or changed on its way, holds something that export does not write, or cannot be read.",
-    hint: "Copy it once more, and compare the sizes.",
-    zh: {
-      meaning: "离线包无法读取、在传输中被截断或改动，或含有不是 export 写入的内容。",
-      hint: "重新复制一次，并比较文件大小。",
-    },
-  },
-  "SL-BUNDLE-EXISTS": {
-    meaning: "The file or folder for a bundle exists already.",
-    hint: "Name another place, or move away what is there.",
-    zh: { meaning: "离线包的目标文件或目标文件夹已经存在。", hint: "换一个位置，或移走那里的东西。" },
-  },
-  "SL-BUNDLE-INCOMPLETE": {
-    meaning:
-      "A package or a built file that the program needs is not installed here, so a bundle of it would not work.",
-    hint: "npm ci && npm run build",
-    zh: {
-      meaning: "本机缺少程序依赖的包或构建产物，这样生成的离线包无法使用。",
-      hint: "npm ci && npm run build",
-    },
-  },
-  "SL-BUNDLE-NEEDLESS": {
-    meaning: "The single executable needs no bundle: it is one file that needs nothing else.",
-    hint: "Copy the file.",
-    zh: {
-      meaning: "单文件版的 storm-lab 不依赖其他文件，不需要再打包。",
-      hint: "直接复制这个文件。",
-    },
-  },
   "SL-BUG": {
     meaning: "Something happened that storm-lab does not expect; the fault is its own, not yours.",
     hint: "Run the command again with --verbose, and report what it prints together with the command.",
@@ -223,41 +118,6 @@ export const cliErrorCodes: ErrorCodes = {
         "现在找不到它：安装时跳过了可选依赖，或没有适合本平台的包。",
       hint: "用 npm ci --include=optional 重新安装，或自行安装 Node 24 或更新的版本。",
     },
-  },
-  "SL-APACHE-JAVA": {
-    meaning:
-      "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
-    hint: "Install Java 17, or set JAVA_HOME.",
-    zh: {
-      meaning: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
-      hint: "安装 Java 17，或设置 JAVA_HOME。",
-    },
-  },
-  "SL-MIGRATE-INTERRUPTED": {
-    meaning: "storm-lab migrate was interrupted. What it has saved so far stays in the cluster's folder.",
-    hint: "Run the same command again to go on, or name the old engine to go back.",
-    zh: {
-      meaning: "storm-lab migrate 被中断。已经保存的内容还在集群的文件夹里。",
-      hint: "再运行同一条命令可以继续；改用原来引擎的名字则会迁回。",
-    },
-  },
-  "SL-MIGRATE-LACKS": {
-    meaning: "The new engine cannot run one of the cluster's topologies. Nothing was changed.",
-    hint: "Change the topology, or kill it first; docs/engines.md tells what works where.",
-    zh: {
-      meaning: "目标引擎无法运行集群里的某个 topology。没有做任何改动。",
-      hint: "修改这个 topology，或先终止它；各引擎支持的功能见 docs/engines.md。",
-    },
-  },
-  "SL-MIGRATE-LATE": {
-    meaning: "A topology that was stopped for a migration did not end in time.",
-    hint: "Look into nimbus' log, and run the same command again.",
-    zh: { meaning: "为迁移而停止的 topology 没有按时结束。", hint: "查看 nimbus 的日志，再运行同一条命令。" },
-  },
-  "SL-MIGRATE-LEFT": {
-    meaning: "The cluster still has topologies or blobs that the migration has not saved.",
-    hint: "Start the cluster, and run the same command again.",
-    zh: { meaning: "集群里还有迁移时未保存的 topology 或 blob。", hint: "启动集群，再运行同一条命令。" },
   },
   "SL-NOT-BUILT": {
     meaning: "The program in dist/ has not been built in this checkout.",

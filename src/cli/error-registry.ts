@@ -1,7 +1,9 @@
 /** The error codes of every room in one table: for `explain`, for errors in Chinese, and for docs/errors.md, which is made from it. */
 import { classErrorCodes } from "../../labs/class/error-codes.ts";
 import { labErrorCodes } from "../../labs/engine/error-codes.ts";
+import { bundleErrorCodes } from "../../provision/bundle/error-codes.ts";
 import { provisionErrorCodes } from "../../provision/error-codes.ts";
+import { migrateErrorCodes } from "../../provision/migrate/error-codes.ts";
 import { baseErrorCodes } from "../base/error-codes.ts";
 import type { ErrorCodes, Explanation } from "../base/index.ts";
 import { clientErrorCodes } from "../client/error-codes.ts";
@@ -13,16 +15,19 @@ import { drpcErrorCodes } from "../drpc/error-codes.ts";
 import { executorErrorCodes } from "../executor/error-codes.ts";
 import { fluxErrorCodes } from "../flux/error-codes.ts";
 import { httpErrorCodes } from "../http/error-codes.ts";
+import { javaErrorCodes } from "../java/error-codes.ts";
 import type { Language } from "../language/index.ts";
 import { localErrorCodes } from "../local/error-codes.ts";
 import { childErrorCodes } from "../multilang/child/error-codes.ts";
 import { multilangErrorCodes } from "../multilang/error-codes.ts";
 import { nimbusErrorCodes } from "../nimbus/error-codes.ts";
+import { plotErrorCodes } from "../plot/error-codes.ts";
 import { rpcErrorCodes } from "../rpc/error-codes.ts";
 import { scheduleErrorCodes } from "../schedule/error-codes.ts";
 import { simulateErrorCodes } from "../simulate/error-codes.ts";
 import { stateErrorCodes } from "../state/error-codes.ts";
 import { statefulErrorCodes } from "../stateful/error-codes.ts";
+import { submitErrorCodes } from "../submit/error-codes.ts";
 import { supervisorErrorCodes } from "../supervisor/error-codes.ts";
 import { topologyErrorCodes } from "../topology/error-codes.ts";
 import { transportErrorCodes } from "../transport/error-codes.ts";
@@ -49,6 +54,8 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     executorErrorCodes,
     fluxErrorCodes,
     httpErrorCodes,
+    javaErrorCodes,
+    submitErrorCodes,
     multilangErrorCodes,
     transportErrorCodes,
     uiErrorCodes,
@@ -68,8 +75,11 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     scheduleErrorCodes,
     simulateErrorCodes,
     provisionErrorCodes,
+    bundleErrorCodes,
+    migrateErrorCodes,
     labErrorCodes,
     classErrorCodes,
+    plotErrorCodes,
   ]
     .flatMap((codes) => Object.entries(codes))
     .sort(([a], [b]) => (a < b ? -1 : 1)),

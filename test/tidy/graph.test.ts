@@ -29,8 +29,6 @@ const free = [
 /** Pure parts of a file that tests try alone. This list may only become shorter. */
 const triedAlone = [
   "src/base/runtime/real/carried-files.ts: filesOf",
-  "src/cli/commands/bundle/import.ts: checkedFiles",
-  "src/cli/commands/cluster/log-reader.ts: entriesOf",
   "src/schedule/blacklist.ts: emptyBlacklist",
   "src/schedule/blacklist.ts: nextBlacklist",
   "src/stateful/state-place.ts: stateAddress",
@@ -43,7 +41,9 @@ const triedAlone = [
   "src/zookeeper/server/disk/purge.ts: purge",
   "src/zookeeper/server/requests/node-reaper.ts: reapable",
   "provision/apache/get-artifacts.ts: filesIn",
+  "provision/bundle/import.ts: checkedFiles",
   "provision/hosts/containers/node-image.ts: librariesIn",
+  "provision/operations/log-reader.ts: entriesOf",
   "labs/class/answers.ts: studentsMax",
 ];
 

@@ -196,8 +196,8 @@ export interface FileSystem {
    */
   open(path: string, mode: OpenMode): Promise<FileHandle>;
   readFile(path: string): Promise<Uint8Array>;
-  /** Not atomic and not synced: see `replaceFile` of base for that. */
-  writeFile(path: string, bytes: Uint8Array): Promise<void>;
+  /** Not atomic and not synced: see `replaceFile` of base for that. `mode`: the permission bits of a new file, before the umask. */
+  writeFile(path: string, bytes: Uint8Array, mode?: number): Promise<void>;
   rename(from: string, to: string): Promise<void>;
   /** Makes a symbolic link at `path`. A relative `target` counts from the link's folder, and need not exist. Rejects with `EEXIST`. */
   link(target: string, path: string): Promise<void>;
@@ -210,6 +210,8 @@ export interface FileSystem {
   stat(path: string): Promise<FileStat | null>;
   /** Returns the path without symbolic links, or null when nothing is there. */
   realPath(path: string): Promise<string | null>;
+  /** Rejects with `FsError` (`ENOENT`, `EACCES`, `EROFS`) unless this process may write to the file or folder. Source: access(2), W_OK. */
+  checkWritable(path: string): Promise<void>;
   /** Makes renames, creations and removals in this folder durable. */
   syncDirectory(path: string): Promise<void>;
 }

@@ -5,7 +5,7 @@ import { catchPrints } from "../author-output.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { wholeNumber } from "./option-values.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
-import { confOptions, readConf } from "./storm-conf.ts";
+import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
 export const workerCommand: CommandSpec = {
   name: "worker",
@@ -32,7 +32,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const [{ ClusterWorker, WorkerLog }, { zeromqLinks }, { authorExit }] = await Promise.all([
     import("../../worker/cluster/index.ts"),
     import("../../transport/index.ts"),
-    import("./local/author-exit.ts"),
+    import("../../code/index.ts"),
   ]);
   const { storm_id: topologyId, node, worker_id: workerId } = input.args as Readonly<Record<string, string>>;
   const port = wholeNumber("port", input.args.port, 1, 65_535);
@@ -44,7 +44,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const name = `worker-${port}`;
   // The log itself filters by level, since levels can change while the worker runs.
   const runtime = context.openRuntime({ name, links: zeromqLinks(), level: "trace", sink: log.sink });
-  const conf = await readConf(context, runtime, input, "daemon");
+  const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
   const artifacts = `${conf.text("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
   const release = catchPrints(process, (_stream, line) => log.printed(line));
@@ -76,7 +76,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 
 /** Others read it: arguments of the program may hold secrets. */
 async function portHolder(host: string, port: number): Promise<string | null> {
-  const { holderOf } = await import("./doctor/machine-facts.ts");
+  const { holderOf } = await import("../../base/runtime/real/machine.ts");
   const holder = holderOf(host, port);
   return holder === null ? null : `${basename(holder.command.split(" ")[0] ?? "")} (process ${holder.pid})`;
 }

@@ -8,10 +8,12 @@ import {
   type ClusterLayout,
   clusterFileText,
   clusterNames,
+  converge,
   defaultSpec,
   freePortBlock,
   loadCluster,
   type Place,
+  runningFile,
   siteOf,
   withClusterLock,
   workerResults,
@@ -21,6 +23,7 @@ import { type NimbusCalls, NimbusClient } from "../../../client/index.ts";
 import { parseStormYaml, StormConf } from "../../../conf/index.ts";
 import { leftTable } from "../../../language/index.ts";
 import { inFlowOrder } from "../../../local/index.ts";
+import { type SubmittedFromFile, submitFile } from "../../../submit/index.ts";
 import { type Answers, fileOf, freeName, newDraft } from "../../../tui/wizard/index.ts";
 import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../worker/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
@@ -28,13 +31,12 @@ import { aliasFor, ownFile } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
 import { progressLine } from "../local/report-text.ts";
 import { endRun } from "../local/screen.ts";
-import { type Submitted, submitFile } from "../submit-run.ts";
+import { printSubmitEvent } from "../submit-output.ts";
 import { commandSay, tellPerson } from "../texts.ts";
-import { runningFile } from "./cluster-file.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
 import { hintFor, openPlace } from "./place.ts";
-import { converge } from "./up-run.ts";
+import { createUpCallbacks, printUpResult } from "./up-output.ts";
 import { askForCluster, mayAsk } from "./wizard.ts";
 
 const usualName = "quickstart";
@@ -89,7 +91,7 @@ async function askFirst(context: CommandContext, place: Place): Promise<Answers 
 /** True: an existing cluster of this name runs on this machine, so its workers' results can be read. */
 async function canCount(place: Place): Promise<boolean> {
   const layout = await loadCluster(place, usualName);
-  return siteOf(place, layout).isHere && layout.spec.engine === "storm-lab";
+  return siteOf(place, layout).localLayout !== null && layout.spec.engine === "storm-lab";
 }
 
 /** Returns true if this run has made the cluster. An existing cluster stays as it is, and only its stopped daemons are started. */
@@ -100,7 +102,8 @@ async function comeUp(context: CommandContext, place: Place, name: string, asked
     if (rows.every(({ state }) => state === "running")) return false;
   }
   const file = isThere ? await runningFile(place, name) : { text: await newText(place, name, asked), source: null };
-  await converge(context, place, name, file, { args: {}, options: { yes: !isThere, onlyNews: true }, rest: [] });
+  const options = { yes: !isThere, skipIfUnchanged: true };
+  printUpResult(context, await converge(place, name, file, options, createUpCallbacks(context)));
   return !isThere;
 }
 
@@ -136,9 +139,12 @@ async function count(context: CommandContext, place: Place, name: string, input:
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
   // The topologies of a user's file have names that are known only after the submit.
   const names = input.args.file === undefined ? { name: freeName(others, usualTopology) } : {};
-  const options = { conf: [`${runKey}=${run}`], ...names };
+  const source = { path: file, args: input.rest, workingDirectory: process.cwd() };
   try {
-    const [submitted] = await submitFile({ context, options, runtime, client, cluster: name }, file, input.rest);
+    const [submitted] = await submitFile(
+      { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, name, event) },
+      { ...source, ...names, conf: { [runKey]: run }, executable: place.executable },
+    );
     if (submitted?.info == null) throw notWatchable(file);
     if (submitted.info.executors.length === 0 && !context.interrupted.aborted) throw noSlots(submitted.name, name);
     await watch(context, place, layout, submitted, submitted.info.id);
@@ -195,7 +201,7 @@ async function watch(
   context: CommandContext,
   place: Place,
   layout: ClusterLayout,
-  submitted: Submitted,
+  submitted: SubmittedFromFile,
   topologyId: string,
 ): Promise<void> {
   const { runtime } = place;

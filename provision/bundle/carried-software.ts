@@ -1,0 +1,82 @@
+/**
+ * Puts Apache's programs into a bundle. Each is one archive. The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
+ */
+import { basename } from "node:path";
+import type { TarFile } from "../../src/base/index.ts";
+import {
+  type ApacheSoftware,
+  apacheStormVersion,
+  clusterFileOf,
+  clusterNames,
+  getSoftware,
+  kindOf,
+  layoutOf,
+  type Place,
+  packSoftware,
+  readClusterFile,
+  siteOf,
+  softwareIn,
+  unpackSoftware,
+  workersStormOf,
+} from "../index.ts";
+import { mavenInBundle } from "./carried-maven.ts";
+
+const inBundle = /^apache\/(\w[^/]*)\.tar$/;
+
+/**
+ * Packs the programs that the cluster of this file runs. A missing program is downloaded first. `packs` gets each archive by its path in
+ * the bundle, and the caller deletes the archives.
+ */
+export async function packFor(place: Place, clusterFile: string, packs: Map<string, string>): Promise<void> {
+  const spec = await readClusterFile(place.runtime, clusterFile);
+  for (const software of siteOf(place, await layoutOf(place, spec)).software) {
+    // If a program is given as a folder, its owner puts it onto the other machine too.
+    if (kindOf(software.source) !== "folder") await pack(place, software, packs);
+  }
+}
+
+/**
+ * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use, and the one that a
+ * cluster has chosen. That is the cluster of `clusterFile`; without a file, each cluster of this machine.
+ */
+export async function packStorm(place: Place, clusterFile: string | null, packs: Map<string, string>): Promise<void> {
+  const files =
+    clusterFile === null ? (await clusterNames(place)).map((name) => clusterFileOf(place, name)) : [clusterFile];
+  const versions = new Set([apacheStormVersion]);
+  for (const file of files) versions.add(workersStormOf(await readClusterFile(place.runtime, file)));
+  for (const version of versions) await pack(place, softwareIn(place.home, "apache-storm", version), packs);
+}
+
+async function pack({ runtime }: Place, software: ApacheSoftware, packs: Map<string, string>): Promise<void> {
+  await getSoftware(runtime, software);
+  const file = `${software.home}.${runtime.processes.pid}.tar`;
+  packs.set(`apache/${basename(software.home)}.tar`, file);
+  await packSoftware(runtime, software.home, file);
+}
+
+/** Returns the files of storm-lab itself, with a list of checksums that names only these. */
+export function withoutSoftware(files: readonly TarFile[]): TarFile[] {
+  const isSoftware = (path: string) => inBundle.test(path) || path.startsWith(mavenInBundle);
+  return files.flatMap((file) => {
+    if (isSoftware(file.path)) return [];
+    if (file.path !== "SHA256SUMS") return [file];
+    const lines = Buffer.from(file.bytes).toString("utf8").split("\n");
+    return [{ ...file, bytes: Buffer.from(lines.filter((line) => !isSoftware(line.slice(66))).join("\n")) }];
+  });
+}
+
+/** Unpacks the programs for the clusters of this machine, and leaves existing ones alone. Returns their folders. */
+export async function putInPlace(place: Place, files: readonly TarFile[]): Promise<string[]> {
+  const homes: string[] = [];
+  for (const file of files) if (inBundle.test(file.path)) homes.push(await putOneInPlace(place, file));
+  return homes;
+}
+
+async function putOneInPlace({ runtime, home: base }: Place, { path, bytes }: TarFile): Promise<string> {
+  const home = `${base}/apache/${inBundle.exec(path)?.[1]}`;
+  if ((await runtime.fs.stat(`${home}/lib`)) !== null) return home;
+  await runtime.fs.makeDirectory(`${base}/apache`);
+  await runtime.fs.writeFile(`${home}.tar`, new Uint8Array(bytes));
+  await unpackSoftware(runtime, home);
+  return home;
+}

@@ -1,0 +1,76 @@
+/** The errors of `storm-lab bundle`. */
+import { exitCodes, StormLabError } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
+
+export function damaged(file: string, why: string): StormLabError {
+  return new StormLabError({
+    code: "SL-BUNDLE-DAMAGED",
+    what: `${file} was not unpacked: ${why}`,
+    why: "it was cut off or changed on its way, or storm-lab bundle export did not write it",
+    hint: "copy it once more, and compare the sizes",
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function inTheWay(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-BUNDLE-EXISTS",
+    what: { en: `${path} is there already`, zh: `${path} 已经存在` },
+    why: { en: "bundle overwrites nothing", zh: "bundle 不会覆盖任何东西" },
+    hint: {
+      en: "move it away; or give export another file name, or import another --dir",
+      zh: "把它移走；或给 export 换一个文件名，给 import 换一个 --dir",
+    },
+    exitCode: exitCodes.conflict,
+  });
+}
+
+export function incomplete(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-BUNDLE-INCOMPLETE",
+    what: {
+      en: `${name} is not installed beside storm-lab, so a bundle would not work`,
+      zh: `${name} 没有和 storm-lab 装在一起，生成的离线包将无法使用`,
+    },
+    why: {
+      en: "packages were removed or left out, or this checkout was not built",
+      zh: "有包被删除或跳过，或这份源码还没有构建",
+    },
+    hint: "npm ci && npm run build",
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function notBuilt(why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-APACHE-MAVEN",
+    what: { en: "Maven could not get the files for Java projects", zh: "Maven 无法获取 Java 项目需要的文件" },
+    why,
+    hint: { en: "export on a machine with JDK 17, Maven and a network", zh: "在有 JDK 17、Maven 和网络的机器上导出" },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function needless(executable: string): StormLabError {
+  return new StormLabError({
+    code: "SL-BUNDLE-NEEDLESS",
+    what: { en: "this storm-lab is one file already", zh: "这个 storm-lab 本身就是单个文件" },
+    why: {
+      en: "you can copy this file; only an installed package needs a bundle",
+      zh: "直接复制这个文件即可；只有用 npm 安装的 storm-lab 才需要打包",
+    },
+    hint: { en: `copy ${executable} to the other machines`, zh: `把 ${executable} 复制到其他机器上` },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** `said`: the first line of the program that has failed. Null: it is not installed. */
+export function noNode(system: string, said: string | null): StormLabError {
+  return new StormLabError({
+    code: "SL-BUNDLE-INCOMPLETE",
+    what: { en: `the Node for ${system} could not be fetched`, zh: `无法下载 ${system} 的 Node` },
+    why: said ?? { en: "npm or tar is not installed", zh: "没有安装 npm 或 tar" },
+    hint: { en: "export on a machine with npm, tar and a network", zh: "在有 npm、tar 和网络的机器上导出" },
+    exitCode: exitCodes.preflight,
+  });
+}

@@ -1,0 +1,113 @@
+/** Unpacks a bundle that export has written. It checks everything first, and unpacks either all or nothing. */
+import { createHash } from "node:crypto";
+import { dirname, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { exitCodes, type FileSystem, readTar, StormLabError, type TarFile } from "../../src/base/index.ts";
+import type { Place } from "../index.ts";
+import { giveMaven } from "./carried-maven.ts";
+import { putInPlace, withoutSoftware } from "./carried-software.ts";
+import { damaged, inTheWay } from "./errors.ts";
+import type { Installation } from "./installation.ts";
+
+/** A bundle has some 200 MB, and 500 MB with Java's files. */
+const bytesMax = 1024 * 1024 * 1024;
+
+export interface ImportOptions {
+  /** The absolute path of the archive. */
+  readonly file: string;
+  /** The absolute path of the folder to unpack into. It must be new or empty. */
+  readonly folder: string;
+}
+
+export interface ImportResult {
+  readonly folder: string;
+  /** The number of files in the folder. */
+  readonly files: number;
+  /** The folders of Apache's programs that the bundle has carried. */
+  readonly software: readonly string[];
+  /** Maven's local repository. Null: the bundle has no files for Maven. */
+  readonly maven: string | null;
+}
+
+/** Checks a bundle and unpacks it. Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything. */
+export async function importBundle(
+  place: Place,
+  installation: Installation,
+  { file, folder }: ImportOptions,
+): Promise<ImportResult> {
+  const { fs } = installation;
+  if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw inTheWay(folder);
+  const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(unreadable(file, error)));
+  const carried = checkedFiles(file, archive);
+  const software = await putInPlace(place, carried);
+  const maven = await giveMaven(place, installation, carried);
+  const files = withoutSoftware(carried);
+  const partial = `${folder}.${place.runtime.processes.pid}`;
+  try {
+    for (const { path, isExecutable, bytes } of files) {
+      const target = join(partial, path);
+      await fs.makeDirectory(dirname(target));
+      await fs.writeFile(target, bytes, isExecutable ? 0o755 : 0o644);
+    }
+    // A rename replaces an empty folder, and fails if somebody has put a file there meanwhile.
+    await fs.rename(partial, folder);
+  } catch (error) {
+    await fs.remove(partial);
+    throw error;
+  }
+  return { folder, files: files.length, software, maven };
+}
+
+/** Throws SL-BUNDLE-DAMAGED. */
+export function checkedFiles(file: string, archive: Uint8Array): TarFile[] {
+  const files = readTar(unpacked(file, archive));
+  if (files === null) throw damaged(file, "the archive does not end as it should, or holds more than plain files");
+  const sums = files.find(({ path }) => path === "SHA256SUMS");
+  if (sums === undefined) throw damaged(file, "it has no SHA256SUMS");
+  const lines = Buffer.from(sums.bytes)
+    .toString("utf8")
+    .split("\n")
+    .filter((line) => line !== "");
+  const expected = new Map(lines.map((line) => [line.slice(66), line.slice(0, 64)]));
+  const carried = files.filter((one) => one !== sums);
+  const unsafe = carried.find(({ path }) => !isSafe(path));
+  if (unsafe !== undefined) throw damaged(file, `${JSON.stringify(unsafe.path)} would lie outside of the folder`);
+  const changed = carried.find(
+    ({ path, bytes }) => expected.get(path) !== createHash("sha256").update(bytes).digest("hex"),
+  );
+  if (changed !== undefined) throw damaged(file, `${changed.path} is not what was exported`);
+  const paths = new Set(carried.map(({ path }) => path));
+  const missing = [...expected.keys()].find((path) => !paths.has(path));
+  if (missing !== undefined) throw damaged(file, `${missing} is missing`);
+  if (paths.size !== carried.length) throw damaged(file, "a file is in it twice");
+  return files;
+}
+
+function unpacked(file: string, archive: Uint8Array): Uint8Array {
+  try {
+    return gunzipSync(archive, { maxOutputLength: bytesMax });
+  } catch {
+    throw damaged(file, "it is not a complete gzip file");
+  }
+}
+
+function isSafe(path: string): boolean {
+  return !path.includes("\\") && path.split("/").every((part) => part !== "" && part !== "." && part !== "..");
+}
+
+function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
+  return fs.list(folder).then(
+    (names) => names.length === 0,
+    () => false,
+  );
+}
+
+function unreadable(file: string, error: NodeJS.ErrnoException): StormLabError {
+  return new StormLabError({
+    code: "SL-BUNDLE-DAMAGED",
+    what: `${file} cannot be read (${error.code})`,
+    why: "it is not there, is a folder, or belongs to somebody else",
+    hint: "give the path of the archive that bundle export wrote",
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,81 @@
+/** Reads the topologies of a cluster before its migration, from ZooKeeper and nimbus of either engine. */
+
+import { buffer } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
+import { readJson } from "../../src/base/index.ts";
+import { downloadBlob, type NimbusClient } from "../../src/client/index.ts";
+import { confFromJson } from "../../src/code/index.ts";
+import type { ClusterState } from "../../src/state/index.ts";
+import { isProgramKey } from "../../src/submit/apache.ts";
+import type { Conf } from "../../src/topology/index.ts";
+import { gzipThrift, type StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
+import { confAsSubmitted, topologyAsItRuns } from "./as-submitted.ts";
+import type { Kept } from "./kept.ts";
+import { unreadable } from "./migrate-errors.ts";
+
+export interface RunningTopology {
+  readonly id: string;
+  readonly base: StormBase;
+  /** The topology as it was submitted, but with its current number of executors. */
+  readonly topology: StormTopology;
+  readonly conf: Conf;
+  readonly credentials: Readonly<Record<string, string>>;
+}
+
+/** The maximum size of an unpacked conf. */
+const confBytesMax = 16 * 1024 * 1024;
+
+/** Topologies that are being killed are left out. */
+export async function runningTopologies(state: ClusterState, client: NimbusClient): Promise<RunningTopology[]> {
+  const cluster = readJson(await client.calls.getNimbusConf()) as Conf;
+  const found: RunningTopology[] = [];
+  for (const id of await state.topologies()) {
+    const base = await state.storm(id);
+    if (base === null && (await state.topologies()).includes(id)) throw unreadable(id);
+    if (base === null || base.status === "KILLED") continue;
+    // Reads the blob that the workers read, since nimbus' answers leave out the secrets.
+    const topology = gzipThrift(StormTopology).decode(await contentOf(client, `${id}-stormcode.ser`));
+    const kept = gunzipSync(await contentOf(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
+    const conf = confAsSubmitted(confFromJson(kept.toString("utf8"), `the conf of ${id}`), cluster, base);
+    const credentials = Object.fromEntries((await state.credentials(id))?.creds ?? []);
+    found.push({ id, base, topology: topologyAsItRuns(topology, base), conf, credentials });
+  }
+  return found;
+}
+
+export async function keepTopology(
+  kept: Kept,
+  client: NimbusClient,
+  { id, base, topology, conf, credentials }: RunningTopology,
+): Promise<void> {
+  const archive = await contentOf(client, `${id}-stormjar.jar`);
+  // After a rebalance, a topology returns to its earlier status.
+  const status =
+    (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
+  await kept.keepTopology({ name: base.name, status, conf, credentials, topology, archive });
+}
+
+/** Stores people's own blobs. */
+export async function keepBlobs(kept: Kept, client: NimbusClient): Promise<void> {
+  const calls = await client.pinned();
+  const keys: string[] = [];
+  for (let session = ""; ; ) {
+    const { keys: more, session: next } = await calls.listBlobs({ session });
+    if (more.length === 0) break;
+    keys.push(...more);
+    session = next;
+  }
+  for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await contentOf(client, key));
+}
+
+/** True: the blob belongs neither to a topology nor to a storm-lab program that was sent along. */
+export function isPeoplesBlob(key: string): boolean {
+  return !topologyBlob.test(key) && !isProgramKey(key);
+}
+
+/** The keys of the blobs that nimbus stores for a topology. */
+const topologyBlob = /-\d+-\d+-storm(?:jar\.jar|code\.ser|conf\.ser)$/;
+
+export async function contentOf(client: NimbusClient, key: string): Promise<Uint8Array<ArrayBuffer>> {
+  return new Uint8Array(await buffer((await downloadBlob(client, key)).chunks));
+}

@@ -1,0 +1,61 @@
+/** Lets commands work on a cluster on hosts that this machine knows only from a cluster.yaml. */
+import { resolve } from "node:path";
+import { isStormLabError } from "../../src/base/index.ts";
+import type { Text } from "../../src/language/index.ts";
+import { editClusterFile } from "../cluster/edit-cluster-file.ts";
+import type { ClusterFile } from "../cluster/file-copy.ts";
+import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { clusterNames, type Place } from "../site/place.ts";
+import { adoptCluster } from "./adopt.ts";
+import { fileAt, findLocalClusterFile, runningFile } from "./cluster-file.ts";
+import { withClusterLock } from "./lock.ts";
+
+/**
+ * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`. Without it, ./cluster.yaml
+ * counts if it describes the `named` cluster, or if this machine has no cluster. Returns the cluster's name. Null: no file counts.
+ */
+export async function adoptFromFile(place: Place, named: string | null, path: string | null): Promise<string | null> {
+  const names = await clusterNames(place);
+  const isSettled = named === null ? names.length > 0 : names.includes(named);
+  if (path === null && (isSettled || (await findLocalClusterFile(place)) === null)) return null;
+  const file = resolve(path ?? "cluster.yaml");
+  const text = await clusterFileContent(place.runtime, file);
+  const spec = await parseClusterFile(text, path ?? "cluster.yaml");
+  const { isShared } = getTraits(spec);
+  if (path === null && (!isShared || (named ?? spec.name) !== spec.name)) return null;
+  const name = named ?? spec.name;
+  if (names.includes(name) || !isShared) return name;
+  const source = name === spec.name ? (await fileAt(place, name, file, text)).source : null;
+  await withClusterLock(place, name, () => adoptCluster(place, { ...spec, name }, { source, allowsLostHosts: true }));
+  return name;
+}
+
+/** Returns the file with its hosts in the order of their nodes, and warns if they had another. The caller holds the lock. */
+export async function adoptBeforeUp(
+  place: Place,
+  name: string,
+  file: ClusterFile,
+  onWarning: (warning: Text) => void,
+): Promise<ClusterFile> {
+  const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
+  const hosts = await adoptCluster(place, { ...spec, name }, { source: file.source, allowsLostHosts: false });
+  if (hosts === null) return file;
+  const order = hosts.map(({ host }) => host).join(", ");
+  onWarning({
+    en: `the file has the hosts in another order than the running cluster. Each host keeps its node. The order is: ${order}`,
+    zh: `文件里主机的顺序和运行中的集群不同。每台主机仍是原来的节点。实际顺序是：${order}`,
+  });
+  return { ...file, text: editClusterFile(file.text, ["hosts"], hosts) };
+}
+
+/** Learns of hosts that another machine has added. `down` itself reports an unreadable file or a lost host. The caller holds the lock. */
+export async function adoptBeforeDown(place: Place, name: string): Promise<void> {
+  try {
+    const { text, source } = await runningFile(place, name);
+    const spec = await parseClusterFile(text, "cluster.yaml");
+    await adoptCluster(place, { ...spec, name }, { source, allowsLostHosts: true });
+  } catch (error) {
+    if (!isStormLabError(error)) throw error;
+  }
+}

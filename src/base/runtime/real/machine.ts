@@ -1,0 +1,141 @@
+/** Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs. */
+import { lookup } from "node:dns/promises";
+import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
+import { mkdtemp, statfs } from "node:fs/promises";
+import { freemem, hostname, tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { messageOf } from "../../errors.ts";
+
+/** The doctor's `LocalMachine` describes each member. */
+export const thisMachine = {
+  addressOf: (name: string) =>
+    lookup(name).then(
+      ({ address }) => address,
+      () => null,
+    ),
+  freeBytes: (folder: string) =>
+    statfs(folder).then(
+      ({ bavail, bsize }) => bavail * bsize,
+      () => null,
+    ),
+  readSystemFacts,
+  isAdminServer,
+  listProcesses: () => processIds().map((pid) => ({ pid, command: commandOf(pid) })),
+};
+
+async function readSystemFacts(folder: string) {
+  const path = nearestFolder(folder);
+  const { bavail, bsize } = await statfs(path);
+  return {
+    nodeVersion: process.version,
+    platform: process.platform,
+    glibc: glibcVersion(),
+    availableBytes: availableBytes(),
+    openFilesMax: openFilesMax(),
+    disk: { path, freeBytes: bavail * bsize },
+    temp: {
+      path: tmpdir(),
+      problem: await problemOf(async () => rmdirSync(await mkdtemp(join(tmpdir(), "storm-lab-doctor-")))),
+    },
+    hostName: { name: hostname(), problem: await problemOf(() => lookup(hostname())) },
+  };
+}
+
+async function problemOf(work: () => Promise<unknown>): Promise<string | null> {
+  try {
+    await work();
+    return null;
+  } catch (error) {
+    return messageOf(error);
+  }
+}
+
+/** Returns the nearest existing parent of a folder that will be made later. */
+function nearestFolder(path: string): string {
+  return existsSync(path) || path === dirname(path) ? path : nearestFolder(dirname(path));
+}
+
+function glibcVersion(): string | null {
+  const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
+  return header.glibcVersionRuntime ?? null;
+}
+
+/** Returns the memory that the system can give without ending other processes. Source: proc(5), MemAvailable. */
+function availableBytes(): number {
+  const kilobytes = /^MemAvailable:\s+(\d+) kB$/m.exec(textOf("/proc/meminfo"))?.[1];
+  return kilobytes === undefined ? freemem() : Number(kilobytes) * 1024;
+}
+
+/** Returns the hard limit, since Node raises its own limit up to it. */
+export function openFilesMax(): number | null {
+  const limit = /^Max open files\s+\S+\s+(\d+)/m.exec(textOf("/proc/self/limits"))?.[1];
+  return limit === undefined ? null : Number(limit);
+}
+
+const adminAnswerMs = 1000;
+
+/** Source: ZooKeeper's JettyAdminServer. /commands lists its commands. */
+async function isAdminServer(host: string, port: number): Promise<boolean> {
+  try {
+    const answer = await fetch(`http://${host}:${port}/commands`, { signal: AbortSignal.timeout(adminAnswerMs) });
+    return (await answer.text()).includes("/commands/");
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Which process listens there; `0.0.0.0`: on any address. Processes of other users are not seen.
+ * Source: proc(5): /proc/net/tcp names a socket's inode, /proc/PID/fd whose it is.
+ */
+export function holderOf(host: string, port: number): { readonly pid: number; readonly command: string } | null {
+  const wanted = port.toString(16).toUpperCase().padStart(4, "0");
+  const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
+  const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
+  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...textOf(file).matchAll(listening)]);
+  const inodes = rows
+    .filter(
+      ([, local = "", number]) =>
+        number === wanted && (local === address || /^0+$/.test(local) || local.endsWith(address)),
+    )
+    .map(([, , , inode]) => `socket:[${inode}]`);
+  for (const pid of processIds()) {
+    if (namesIn(`/proc/${pid}/fd`).some((fd) => inodes.includes(linkOf(`/proc/${pid}/fd/${fd}`))))
+      return { pid, command: commandOf(pid) };
+  }
+  return null;
+}
+
+function processIds(): number[] {
+  return namesIn("/proc")
+    .filter((name) => /^\d+$/.test(name))
+    .map(Number);
+}
+
+function commandOf(pid: number): string {
+  return textOf(`/proc/${pid}/cmdline`).replaceAll("\0", " ").trim();
+}
+
+function textOf(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+function namesIn(path: string): string[] {
+  try {
+    return readdirSync(path);
+  } catch {
+    return [];
+  }
+}
+
+function linkOf(path: string): string {
+  try {
+    return readlinkSync(path);
+  } catch {
+    return "";
+  }
+}

@@ -1,0 +1,55 @@
+/** `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay. */
+import type { CommandSpec } from "../command.ts";
+import { clusterOption, dryRunOption, yesOption } from "./cluster/place.ts";
+
+export const migrateCommand: CommandSpec = {
+  name: "migrate",
+  examples: [
+    [
+      "migrate apache-storm --dry-run",
+      { en: "show the plan, and check that it can work", zh: "显示迁移计划，并检查是否可行" },
+    ],
+    ["migrate apache-storm", { en: "from now on it is a real Apache Storm", zh: "从现在起它就是真正的 Apache Storm" }],
+    ["migrate storm-lab", { en: "and back", zh: "再迁移回来" }],
+  ],
+  summary: {
+    en: "move a cluster with its topologies and data to Apache Storm, or back to storm-lab",
+    zh: "让 Apache Storm 接手集群，topology 和数据都保留；也可以再迁回 storm-lab",
+  },
+  description: {
+    en:
+      "Keeps the topologies as they were submitted, stops them so that pending tuples can finish, changes engine and zookeeper in " +
+      "cluster.yaml, starts the other servers on the same ZooKeeper data, and submits the topologies again. What cannot run there is " +
+      "named before anything is changed. When it fails half way, the same command goes on, and migrating to the old engine goes back.",
+    zh:
+      "保存提交过的 topology，停止它们并让在途的 tuple 处理完，修改 cluster.yaml 里的 engine 和 zookeeper，用原来的 ZooKeeper 数据启动另一种服务器，再重新提交 topology。" +
+      "如果有 topology 无法在目标引擎上运行，会在改动之前告诉你。中途失败时，再运行同一条命令可以继续；改用原来引擎的名字则会迁回。",
+  },
+  args: [
+    {
+      name: "<engine>",
+      summary: { en: "the new engine: apache-storm or storm-lab", zh: "目标引擎：apache-storm 或 storm-lab" },
+    },
+  ],
+  options: [
+    clusterOption,
+    {
+      flags: "--zookeeper <engine>",
+      summary: {
+        en: "which ZooKeeper servers run. Default: those of the engine",
+        zh: "使用哪种 ZooKeeper 服务器；省略时与 engine 一致",
+      },
+      choices: ["storm-lab", "apache"],
+    },
+    {
+      flags: "-w, --wait-time-secs <seconds>",
+      summary: {
+        en: "how long pending tuples may take to finish. Default: each topology's message timeout",
+        zh: "等在途的 tuple 处理完的秒数；省略时为各 topology 的消息超时",
+      },
+    },
+    dryRunOption,
+    yesOption,
+  ],
+  run: async (context, input) => (await import("./migrate-run.ts")).runMigrate(context, input),
+};
