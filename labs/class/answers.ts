@@ -2,8 +2,8 @@
  * Answers the students' questions to a class. It takes events in the order of their numbers, each once, so a student without an answer
  * simply sends them again. Every message gets a short answer, and no message can make anything grow without end.
  */
-import { createHash, timingSafeEqual } from "node:crypto";
-import { type Answer, FsError, type Runtime } from "../../src/base/index.ts";
+import { createHash } from "node:crypto";
+import { type Answer, FsError, isSameSecret, type Runtime } from "../../src/base/index.ts";
 import { Attendance } from "./attendance.ts";
 import type { ClassBook } from "./class-book.ts";
 import { encoded, type Question, questionOf, type Refusal, type Reply } from "./messages.ts";
@@ -65,7 +65,7 @@ async function answer(runtime: Runtime, book: ClassBook, question: Question, ask
     return refused("unknown");
   }
   const student = book.student(id);
-  if (student !== null && !isSame(student.keyHash, hashed(key))) return refused("unknown");
+  if (student !== null && !isSameSecret(hashed(key), student.keyHash)) return refused("unknown");
   if (question.ask === "join") return join(runtime, book, student, question, asker);
   if (student === null) return refused("unknown");
   switch (question.ask) {
@@ -149,8 +149,4 @@ function refused(why: Refusal): Reply {
 
 function hashed(key: string): string {
   return createHash("sha256").update(key).digest("hex");
-}
-
-function isSame(a: string, b: string): boolean {
-  return a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b));
 }

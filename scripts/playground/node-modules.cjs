@@ -20,5 +20,7 @@ module.exports = {
   AsyncResource,
   gzipSync: (bytes) => Buffer.from(gzipSync(Buffer.from(bytes), { mtime: 0 })),
   gunzipSync: (bytes) => Buffer.from(gunzipSync(bytes)),
+  // The simulated servers check session passwords. The playground has no peer that could measure the time.
+  timingSafeEqual: (a, b) => Buffer.from(a).equals(Buffer.from(b)),
   inspect: (value) => JSON.stringify(value),
 };

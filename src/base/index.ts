@@ -92,6 +92,7 @@ export type { ProfileOptions } from "./runtime/simulated/profile.ts";
 export { redisServer } from "./runtime/simulated/redis-database.ts";
 export { SimulatedWorld } from "./runtime/simulated/world.ts";
 export type { Thread, ThreadEnd, Threads } from "./runtime/threads.ts";
+export { isSameSecret } from "./same-secret.ts";
 export { hiddenText, isSecretName, secretsIn, withoutSecrets } from "./secrets.ts";
 export { shellWord } from "./shell-word.ts";
 export { shortageOf } from "./shortage.ts";

@@ -2,6 +2,7 @@
  * Decides who may change something. Each HTTP port has its own guard against foreign requests. If the daemon can be reached from other
  * machines, changes also need a token.
  */
+import { isSameSecret } from "../base/index.ts";
 import { forbidden, type HttpAnswer } from "../http/index.ts";
 import type { HttpRequest } from "../wire/http/index.ts";
 
@@ -26,12 +27,5 @@ function tokenRefusal({ headers }: HttpRequest, token: string | null): HttpAnswe
       "it listens on more than this machine: set storm-lab.ui.token, and send it as Authorization: Bearer",
     );
   const [, sent = ""] = /^Bearer (.+)$/.exec(headers.get("authorization") ?? "") ?? [];
-  return isSame(sent, token) ? null : { ...forbidden("Authorization: Bearer has another token"), status: 401 };
-}
-
-/** Compares in constant time, so that the time tells nothing about the token. */
-function isSame(sent: string, token: string): boolean {
-  let differing = sent.length ^ token.length;
-  for (let at = 0; at < token.length; at++) differing |= token.charCodeAt(at) ^ (sent.charCodeAt(at) || 0);
-  return differing === 0;
+  return isSameSecret(sent, token) ? null : { ...forbidden("Authorization: Bearer has another token"), status: 401 };
 }

@@ -1,5 +1,5 @@
 /** A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts). Nothing waits for the disk. */
-import { type Listener, messageOf, plainAddress, type Runtime, type Socket } from "../../base/index.ts";
+import { isSameSecret, type Listener, messageOf, plainAddress, type Runtime, type Socket } from "../../base/index.ts";
 import {
   type ConnectRequest,
   errorCode,
@@ -295,7 +295,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
   #reopenSession(connection: Connection, role: Role, request: ConnectRequest): void {
     this.stats.connectionRevalidations++;
     connection.sessionId = request.sessionId;
-    if (!request.password.equals(sessionPassword(request.sessionId))) {
+    if (!isSameSecret(request.password, sessionPassword(request.sessionId))) {
       this.runtime.log.warn(
         `Incorrect password from ${addressOf(connection)} for session 0x${sessionHex(request.sessionId)}`,
       );

@@ -3,7 +3,7 @@
  * connection. Source: DigestAuthenticationProvider, IPAuthenticationProvider, ZooKeeperServer.checkACL of 3.8.
  */
 import { createHash } from "node:crypto";
-import { networkOf } from "../../../base/index.ts";
+import { isSameSecret, networkOf } from "../../../base/index.ts";
 import { type Acl, errorCode, type Id } from "../../../wire/zookeeper/index.ts";
 
 /** The default of zookeeper.DigestAuthenticationProvider.digestAlg. */
@@ -35,7 +35,7 @@ export function authenticate(
   const id = digestId(data, options.digestAlgorithm);
   if (id === null) return null;
   const ids: Id[] = [];
-  if (options.superDigest !== null && id === options.superDigest) ids.push({ scheme: "super", id: "" });
+  if (options.superDigest !== null && isSameSecret(id, options.superDigest)) ids.push({ scheme: "super", id: "" });
   ids.push({ scheme: "digest", id });
   return ids;
 }
@@ -55,7 +55,7 @@ export function checkAcl(acl: readonly Acl[], perms: number, ids: readonly Id[])
 }
 
 function matches(entry: Acl, id: string): boolean {
-  if (entry.scheme === "digest") return entry.id === id;
+  if (entry.scheme === "digest") return isSameSecret(id, entry.id);
   return entry.scheme === "ip" && networkOf(entry.id)?.(id) === true;
 }
 
