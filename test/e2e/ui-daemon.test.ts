@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { realRuntime } from "../../src/base/index.ts";
 import { UiClient, type UiHappening } from "../../src/client/index.ts";
+import { findSchemaError } from "../../src/client/ui-api/index.ts";
 import { apiRoot, routeFor, routes } from "../../src/ui/index.ts";
 import { assertEvery, deadline, eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
@@ -73,7 +74,7 @@ describe("the ui daemon", () => {
       assert.deepEqual(missingFields(answer, fields), [], asked);
       const found = routeFor("GET", asked.replace(/\?.*/, "").split("/"));
       assert.ok(!Array.isArray(found), asked);
-      assert.equal(found.route.answer.fault(answer, asked), null);
+      assert.equal(findSchemaError(found.route.answer, answer, asked), null);
       seen.add(found.route);
     }
     const own = [
@@ -88,7 +89,7 @@ describe("the ui daemon", () => {
     for (const path of own) {
       const answer = await ui.get(path);
       const found = routeFor("GET", path.split("/"));
-      assert.equal(Array.isArray(found) ? "no route" : found.route.answer.fault(answer, path), null);
+      assert.equal(Array.isArray(found) ? "no route" : findSchemaError(found.route.answer, answer, path), null);
     }
     const { members } = (await ui.get("storm-lab/ensemble")) as { members: { mode: string }[] };
     assert.deepEqual(members.map(({ mode }) => mode).sort(), ["follower", "follower", "leader"]);

@@ -86,12 +86,26 @@ describe("the files of the repository", () => {
     const importers = packagesOf(program.filter(({ path }) => !isOfPage(path)));
     // The page's packages are bundled into one script, so the program does not need them where it runs.
     const ofPage = packagesOf(program.filter(({ path }) => isOfPage(path)));
-    const crowded = [...importers, ...ofPage].filter(([, files]) => files.length > 1);
+    // Each file that declares schemas imports zod. The next test limits where it is loaded.
+    const crowded = [...importers, ...ofPage].filter(([name, files]) => name !== "zod" && files.length > 1);
     assert.deepEqual(crowded, []);
     const installed = [...importers.keys()].filter((name) => !isCarried(name));
     assert.deepEqual(installed.sort(), Object.keys(packageFile.dependencies).sort());
     for (const name of [...ofPage.keys(), ...carriedPackages])
       assert.ok(Object.hasOwn(packageFile.devDependencies, name), name);
+  });
+
+  it("load zod only for cluster.yaml and in the ui daemon, never in a worker or in the page", () => {
+    const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
+    const importers = packagesOf(program).get("zod") ?? [];
+    assert.deepEqual(
+      importers.filter((path) => !/^src\/(client\/ui-api|ui\/rest)\//.test(path)),
+      ["provision/cluster/cluster-schema.ts"],
+    );
+    for (const entry of ["src/index.ts", "src/client/index.ts", "src/worker/cluster/index.ts", "src/page/main.ts"]) {
+      const loaded = loadedWith(codeFiles, entry).filter((path) => importers.includes(path));
+      assert.deepEqual(loaded, [], entry);
+    }
   });
 
   it("take the labs' packages from nowhere: a starter has storm-lab alone", () => {

@@ -1,168 +1,197 @@
 /** The shapes of the ui daemon's answers about the cluster. Source of Storm's fields: UIHelpers of Storm 2.8. */
-import {
-  anything,
-  either,
-  flag,
-  list,
-  matching,
-  nullable,
-  number,
-  object,
-  oneOf,
-  record,
-  text,
-  whole,
-} from "./shape.ts";
+import * as z from "zod";
+import { integer, patternString } from "./validation.ts";
 
-export const supervisorShape = object({
-  id: text,
-  host: text,
-  uptime: text,
-  uptimeSeconds: whole,
-  slotsTotal: whole,
-  slotsUsed: whole,
-  slotsFree: whole,
-  totalMem: number,
-  totalCpu: number,
-  usedMem: number,
-  usedCpu: number,
-  availMem: number,
-  availCpu: number,
-  totalGenericResources: text,
-  usedGenericResources: text,
-  availGenericResources: text,
-  version: text,
-  blacklisted: flag,
-  logLink: text,
+export const supervisorShape = z.strictObject({
+  id: z.string(),
+  host: z.string(),
+  uptime: z.string(),
+  uptimeSeconds: integer,
+  slotsTotal: integer,
+  slotsUsed: integer,
+  slotsFree: integer,
+  totalMem: z.number(),
+  totalCpu: z.number(),
+  usedMem: z.number(),
+  usedCpu: z.number(),
+  availMem: z.number(),
+  availCpu: z.number(),
+  totalGenericResources: z.string(),
+  usedGenericResources: z.string(),
+  availGenericResources: z.string(),
+  version: z.string(),
+  blacklisted: z.boolean(),
+  logLink: z.string(),
 });
 
-export const workerShape = object({
-  supervisorId: text,
-  host: text,
-  port: whole,
-  topologyId: text,
-  topologyName: text,
-  executorsTotal: whole,
-  assignedMemOnHeap: number,
-  assignedMemOffHeap: number,
-  assignedCpu: number,
-  componentNumTasks: record(whole),
-  uptime: text,
-  uptimeSeconds: whole,
-  workerLogLink: text,
-  owner: nullable(text),
+export const workerShape = z.strictObject({
+  supervisorId: z.string(),
+  host: z.string(),
+  port: integer,
+  topologyId: z.string(),
+  topologyName: z.string(),
+  executorsTotal: integer,
+  assignedMemOnHeap: z.number(),
+  assignedMemOffHeap: z.number(),
+  assignedCpu: z.number(),
+  componentNumTasks: z.record(z.string(), integer),
+  uptime: z.string(),
+  uptimeSeconds: integer,
+  workerLogLink: z.string(),
+  owner: z.string().nullable(),
 });
 
-const viewer = { logviewerPort: whole, logviewerScheme: oneOf("http") };
+const viewer = { logviewerPort: integer, logviewerScheme: z.enum(["http"]) };
 
-export const supervisorSummaryShape = object({
-  supervisors: list(supervisorShape),
-  schedulerDisplayResource: flag,
+export const supervisorSummaryShape = z.strictObject({
+  supervisors: z.array(supervisorShape),
+  schedulerDisplayResource: z.boolean(),
   ...viewer,
 });
 
-export const supervisorPageShape = object({
-  supervisors: list(supervisorShape),
-  workers: list(workerShape),
-  schedulerDisplayResource: flag,
+export const supervisorPageShape = z.strictObject({
+  supervisors: z.array(supervisorShape),
+  workers: z.array(workerShape),
+  schedulerDisplayResource: z.boolean(),
   ...viewer,
 });
 
-export const topologyWorkersShape = object({ hostPortList: list(object({ host: text, port: whole })), ...viewer });
+export const topologyWorkersShape = z.strictObject({
+  hostPortList: z.array(z.strictObject({ host: z.string(), port: integer })),
+  ...viewer,
+});
 
-export const linksElsewhereShape = { "bugtracker-url": nullable(text), "central-log-url": nullable(text) };
+export const linksElsewhereShape = {
+  "bugtracker-url": z.string().nullable(),
+  "central-log-url": z.string().nullable(),
+};
 
-export const clusterSummaryShape = object({
-  user: nullable(text),
-  stormVersion: text,
-  stormVersionInfo: object({ version: text }),
-  supervisors: whole,
-  topologies: whole,
-  slotsTotal: whole,
-  slotsUsed: whole,
-  slotsFree: whole,
-  executorsTotal: whole,
-  tasksTotal: whole,
-  schedulerDisplayResource: flag,
-  totalMem: number,
-  totalCpu: number,
-  availMem: number,
-  availCpu: number,
-  fragmentedMem: number,
-  fragmentedCpu: number,
-  memAssignedPercentUtil: text,
-  cpuAssignedPercentUtil: text,
-  availGenerics: text,
-  totalGenerics: text,
+export const clusterSummaryShape = z.strictObject({
+  user: z.string().nullable(),
+  stormVersion: z.string(),
+  stormVersionInfo: z.strictObject({ version: z.string() }),
+  supervisors: integer,
+  topologies: integer,
+  slotsTotal: integer,
+  slotsUsed: integer,
+  slotsFree: integer,
+  executorsTotal: integer,
+  tasksTotal: integer,
+  schedulerDisplayResource: z.boolean(),
+  totalMem: z.number(),
+  totalCpu: z.number(),
+  availMem: z.number(),
+  availCpu: z.number(),
+  fragmentedMem: z.number(),
+  fragmentedCpu: z.number(),
+  memAssignedPercentUtil: z.string(),
+  cpuAssignedPercentUtil: z.string(),
+  availGenerics: z.string(),
+  totalGenerics: z.string(),
   ...linksElsewhereShape,
 });
 
-const nimbusShape = object({
-  host: text,
-  port: either(whole, text),
-  status: oneOf("Leader", "Not a Leader", "Offline"),
-  nimbusUpTime: text,
-  nimbusUpTimeSeconds: either(whole, text),
-  nimbusLogLink: text,
-  version: text,
+const nimbusShape = z.strictObject({
+  host: z.string(),
+  port: z.union([integer, z.string()]),
+  status: z.enum(["Leader", "Not a Leader", "Offline"]),
+  nimbusUpTime: z.string(),
+  nimbusUpTimeSeconds: z.union([integer, z.string()]),
+  nimbusLogLink: z.string(),
+  version: z.string(),
 });
 
-export const nimbusSummaryShape = object({ nimbuses: list(nimbusShape) });
+export const nimbusSummaryShape = z.strictObject({ nimbuses: z.array(nimbusShape) });
 
-export const ensembleShape = object({
-  members: list(object({ server: text, mode: text, zxid: nullable(text), connections: nullable(whole) })),
-});
-
-export const sessionsShape = object({
-  /** Null: the servers do not tell them. */
-  sessions: nullable(list(object({ id: text, server: text, client: text, timeoutMs: whole, ephemerals: list(text) }))),
-});
-
-/** Each event has the same form as in the event stream. */
-export const happeningsShape = object({ happenings: list(record(anything)) });
-
-export const logsShape = object({
-  logs: list(object({ host: text, name: text, isDaemon: flag, size: whole, modifiedMs: number, link: text })),
-});
-
-export const znodeShape = object({
-  znode: nullable(
-    object({ path: text, children: list(text), encoding: text, data: anything, stat: record(either(text, whole)) }),
-  ),
-});
-
-const tupleShape = object({
-  id: text,
-  anchors: list(text),
-  component: text,
-  task: whole,
-  stream: text,
-  toComponent: text,
-  toTask: whole,
-  values: text,
-  worker: nullable(text),
-  emittedMs: number,
-  executedMs: nullable(number),
-  settled: nullable(oneOf("acked", "failed")),
-  settledMs: nullable(number),
-});
-
-export const treesShape = object({
-  trees: list(
-    object({
-      root: text,
-      component: text,
-      task: whole,
-      messageId: text,
-      worker: text,
-      startMs: number,
-      end: nullable(oneOf("completed", "given-up")),
-      endMs: nullable(number),
-      tuples: list(tupleShape),
+export const ensembleShape = z.strictObject({
+  members: z.array(
+    z.strictObject({
+      server: z.string(),
+      mode: z.string(),
+      zxid: z.string().nullable(),
+      connections: integer.nullable(),
     }),
   ),
 });
 
-export const callShape = object({ functionName: matching(/^.{1,256}$/, "the name of a function"), args: text });
+export const sessionsShape = z.strictObject({
+  /** Null: the servers do not tell them. */
+  sessions: z
+    .array(
+      z.strictObject({
+        id: z.string(),
+        server: z.string(),
+        client: z.string(),
+        timeoutMs: integer,
+        ephemerals: z.array(z.string()),
+      }),
+    )
+    .nullable(),
+});
 
-export const resultShape = object({ result: text, ms: number });
+/** Each event has the same form as in the event stream. */
+export const happeningsShape = z.strictObject({ happenings: z.array(z.record(z.string(), z.unknown())) });
+
+export const logsShape = z.strictObject({
+  logs: z.array(
+    z.strictObject({
+      host: z.string(),
+      name: z.string(),
+      isDaemon: z.boolean(),
+      size: integer,
+      modifiedMs: z.number(),
+      link: z.string(),
+    }),
+  ),
+});
+
+export const znodeShape = z.strictObject({
+  znode: z
+    .strictObject({
+      path: z.string(),
+      children: z.array(z.string()),
+      encoding: z.string(),
+      data: z.unknown(),
+      stat: z.record(z.string(), z.union([z.string(), integer])),
+    })
+    .nullable(),
+});
+
+const tupleShape = z.strictObject({
+  id: z.string(),
+  anchors: z.array(z.string()),
+  component: z.string(),
+  task: integer,
+  stream: z.string(),
+  toComponent: z.string(),
+  toTask: integer,
+  values: z.string(),
+  worker: z.string().nullable(),
+  emittedMs: z.number(),
+  executedMs: z.number().nullable(),
+  settled: z.enum(["acked", "failed"]).nullable(),
+  settledMs: z.number().nullable(),
+});
+
+export const treesShape = z.strictObject({
+  trees: z.array(
+    z.strictObject({
+      root: z.string(),
+      component: z.string(),
+      task: integer,
+      messageId: z.string(),
+      worker: z.string(),
+      startMs: z.number(),
+      end: z.enum(["completed", "given-up"]).nullable(),
+      endMs: z.number().nullable(),
+      tuples: z.array(tupleShape),
+    }),
+  ),
+});
+
+export const callShape = z.strictObject({
+  functionName: patternString(/^.{1,256}$/, "the name of a function"),
+  args: z.string(),
+});
+
+export const resultShape = z.strictObject({ result: z.string(), ms: z.number() });

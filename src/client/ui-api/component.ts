@@ -1,117 +1,123 @@
 /** The shapes of the ui daemon's answers about a component and about loggers. Source of every field: UIHelpers of Storm 2.8. */
-import { flag, list, nullable, number, object, oneOf, optional, record, text, whole } from "./shape.ts";
+import * as z from "zod";
+import { integer } from "./validation.ts";
 
-const counts = { emitted: whole, transferred: whole, acked: whole, failed: whole };
+const counts = { emitted: integer, transferred: integer, acked: integer, failed: integer };
 
-const boltFields = { capacity: text, executeLatency: text, executed: whole, processLatency: text };
+const boltFields = { capacity: z.string(), executeLatency: z.string(), executed: integer, processLatency: z.string() };
 
-const windowFields = { window: text, windowPretty: text, ...counts };
+const windowFields = { window: z.string(), windowPretty: z.string(), ...counts };
 
 const executorFields = {
-  id: text,
-  encodedId: text,
-  uptime: text,
-  uptimeSeconds: whole,
-  host: text,
-  port: whole,
+  id: z.string(),
+  encodedId: z.string(),
+  uptime: z.string(),
+  uptimeSeconds: integer,
+  host: z.string(),
+  port: integer,
   ...counts,
-  workerLogLink: text,
+  workerLogLink: z.string(),
 };
 
-export const componentPageShape = object({
-  user: nullable(text),
-  id: text,
-  encodedId: text,
-  name: text,
-  componentType: oneOf("spout", "bolt"),
-  executors: whole,
-  tasks: whole,
-  requestedMemOnHeap: optional(number),
-  requestedMemOffHeap: optional(number),
-  requestedCpu: optional(number),
-  requestedGenericResources: text,
-  schedulerDisplayResource: flag,
-  topologyId: text,
-  topologyStatus: text,
-  encodedTopologyId: text,
-  window: text,
-  windowHint: text,
-  spoutSummary: optional(list(object({ ...windowFields, completeLatency: number, lastError: text }))),
-  boltStats: optional(list(object({ ...windowFields, ...boltFields }))),
-  inputStats: optional(
-    list(
-      object({
-        component: text,
-        encodedComponentId: text,
-        stream: text,
-        executeLatency: text,
-        processLatency: text,
-        executed: whole,
-        acked: whole,
-        failed: whole,
+export const componentPageShape = z.strictObject({
+  user: z.string().nullable(),
+  id: z.string(),
+  encodedId: z.string(),
+  name: z.string(),
+  componentType: z.enum(["spout", "bolt"]),
+  executors: integer,
+  tasks: integer,
+  requestedMemOnHeap: z.number().optional(),
+  requestedMemOffHeap: z.number().optional(),
+  requestedCpu: z.number().optional(),
+  requestedGenericResources: z.string(),
+  schedulerDisplayResource: z.boolean(),
+  topologyId: z.string(),
+  topologyStatus: z.string(),
+  encodedTopologyId: z.string(),
+  window: z.string(),
+  windowHint: z.string(),
+  spoutSummary: z
+    .array(z.strictObject({ ...windowFields, completeLatency: z.number(), lastError: z.string() }))
+    .optional(),
+  boltStats: z.array(z.strictObject({ ...windowFields, ...boltFields })).optional(),
+  inputStats: z
+    .array(
+      z.strictObject({
+        component: z.string(),
+        encodedComponentId: z.string(),
+        stream: z.string(),
+        executeLatency: z.string(),
+        processLatency: z.string(),
+        executed: integer,
+        acked: integer,
+        failed: integer,
       }),
-    ),
-  ),
-  outputStats: list(
-    object({
-      stream: text,
-      emitted: whole,
-      transferred: whole,
-      completeLatency: optional(text),
-      acked: optional(whole),
-      failed: optional(whole),
+    )
+    .optional(),
+  outputStats: z.array(
+    z.strictObject({
+      stream: z.string(),
+      emitted: integer,
+      transferred: integer,
+      completeLatency: z.string().optional(),
+      acked: integer.optional(),
+      failed: integer.optional(),
     }),
   ),
-  executorStats: list(
-    object({
+  executorStats: z.array(
+    z.strictObject({
       ...executorFields,
-      completeLatency: optional(text),
-      capacity: optional(text),
-      executeLatency: optional(text),
-      executed: optional(whole),
-      processLatency: optional(text),
+      completeLatency: z.string().optional(),
+      capacity: z.string().optional(),
+      executeLatency: z.string().optional(),
+      executed: integer.optional(),
+      processLatency: z.string().optional(),
     }),
   ),
-  componentErrors: list(
-    object({
-      time: whole,
-      error: text,
-      errorHost: text,
-      errorPort: nullable(whole),
-      errorLapsedSecs: whole,
-      errorWorkerLogLink: text,
+  componentErrors: z.array(
+    z.strictObject({
+      time: integer,
+      error: z.string(),
+      errorHost: z.string(),
+      errorPort: integer.nullable(),
+      errorLapsedSecs: integer,
+      errorWorkerLogLink: z.string(),
     }),
   ),
-  debug: flag,
-  samplingPct: number,
-  eventLogLink: optional(text),
-  profilingAndDebuggingCapable: flag,
-  profileActionEnabled: flag,
-  profilerActive: list(object({ host: text, port: text, dumplink: text, timestamp: whole })),
+  debug: z.boolean(),
+  samplingPct: z.number(),
+  eventLogLink: z.string().optional(),
+  profilingAndDebuggingCapable: z.boolean(),
+  profileActionEnabled: z.boolean(),
+  profilerActive: z.array(
+    z.strictObject({ host: z.string(), port: z.string(), dumplink: z.string(), timestamp: integer }),
+  ),
 });
 
-const level = object({
-  target_level: nullable(text),
-  reset_level: nullable(text),
-  timeout: nullable(whole),
-  timeout_epoch: nullable(whole),
+const level = z.strictObject({
+  target_level: z.string().nullable(),
+  reset_level: z.string().nullable(),
+  timeout: integer.nullable(),
+  timeout_epoch: integer.nullable(),
 });
 
-export const logConfigShape = object({ namedLoggerLevels: record(level) });
+export const logConfigShape = z.strictObject({ namedLoggerLevels: z.record(z.string(), level) });
 
-const levelName = oneOf("ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF");
+const levelName = z.enum(["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]);
 
 /**
  * If `target_level` is null, the logger returns to its former level. `timeout` is in seconds. 0 or no timeout means for ever. A client may
  * also send back the other fields of an answer.
  */
-export const logConfigWantedShape = object({
-  namedLoggerLevels: record(
-    object({
-      target_level: optional(nullable(levelName)),
-      timeout: optional(nullable(whole)),
-      reset_level: optional(nullable(text)),
-      timeout_epoch: optional(nullable(whole)),
+export const logConfigWantedShape = z.strictObject({
+  namedLoggerLevels: z.record(
+    z.string(),
+    z.strictObject({
+      target_level: levelName.nullable().optional(),
+      timeout: integer.nullable().optional(),
+      reset_level: z.string().nullable().optional(),
+      timeout_epoch: integer.nullable().optional(),
     }),
   ),
 });

@@ -1,5 +1,5 @@
 /** What the ui daemon answers: one description for the daemon, for its clients and for the OpenAPI document. */
 export * from "./cluster.ts";
 export * from "./component.ts";
-export * from "./shape.ts";
 export * from "./topologies.ts";
+export * from "./validation.ts";

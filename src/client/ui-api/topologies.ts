@@ -1,233 +1,257 @@
 /** The shapes of the ui daemon's answers about topologies. Source of every field: UIHelpers of Storm 2.8. */
 
+import * as z from "zod";
 import { linksElsewhereShape, workerShape } from "./cluster.ts";
-import {
-  anything,
-  either,
-  flag,
-  list,
-  nullable,
-  number,
-  object,
-  oneOf,
-  optional,
-  record,
-  type Shape,
-  text,
-  whole,
-} from "./shape.ts";
+import { integer } from "./validation.ts";
 
 /** The fields that the summary and the page of a topology share. */
 const topologyFields = {
-  id: text,
-  encodedId: text,
-  owner: nullable(text),
-  name: text,
-  status: text,
-  uptime: text,
-  uptimeSeconds: whole,
-  tasksTotal: whole,
-  workersTotal: whole,
-  executorsTotal: whole,
-  replicationCount: whole,
-  schedulerInfo: nullable(text),
-  requestedMemOnHeap: number,
-  requestedMemOffHeap: number,
-  requestedTotalMem: number,
-  requestedCpu: number,
-  requestedGenericResources: text,
-  assignedMemOnHeap: number,
-  assignedMemOffHeap: number,
-  assignedTotalMem: number,
-  assignedCpu: number,
-  assignedGenericResources: text,
-  topologyVersion: nullable(text),
-  stormVersion: nullable(text),
+  id: z.string(),
+  encodedId: z.string(),
+  owner: z.string().nullable(),
+  name: z.string(),
+  status: z.string(),
+  uptime: z.string(),
+  uptimeSeconds: integer,
+  tasksTotal: integer,
+  workersTotal: integer,
+  executorsTotal: integer,
+  replicationCount: integer,
+  schedulerInfo: z.string().nullable(),
+  requestedMemOnHeap: z.number(),
+  requestedMemOffHeap: z.number(),
+  requestedTotalMem: z.number(),
+  requestedCpu: z.number(),
+  requestedGenericResources: z.string(),
+  assignedMemOnHeap: z.number(),
+  assignedMemOffHeap: z.number(),
+  assignedTotalMem: z.number(),
+  assignedCpu: z.number(),
+  assignedGenericResources: z.string(),
+  topologyVersion: z.string().nullable(),
+  stormVersion: z.string().nullable(),
 };
 
-export const topologyShape = object(topologyFields);
+export const topologyShape = z.strictObject(topologyFields);
 
-export const topologiesShape = object({ topologies: list(topologyShape), schedulerDisplayResource: flag });
-
-const ownerFields = {
-  owner: text,
-  totalTopologies: whole,
-  totalExecutors: whole,
-  totalWorkers: whole,
-  totalTasks: whole,
-  totalMemoryUsage: number,
-  totalCpuUsage: number,
-  memoryGuarantee: either(number, oneOf("N/A")),
-  cpuGuarantee: either(number, oneOf("N/A")),
-  isolatedNodes: whole,
-  memoryGuaranteeRemaining: either(number, oneOf("N/A")),
-  cpuGuaranteeRemaining: either(number, oneOf("N/A")),
-  totalReqOnHeapMem: number,
-  totalReqOffHeapMem: number,
-  totalReqMem: number,
-  totalReqCpu: number,
-  totalAssignedOnHeapMem: number,
-  totalAssignedOffHeapMem: number,
-};
-
-export const ownersShape = object({ owners: list(object(ownerFields)), schedulerDisplayResource: flag });
-
-export const ownerShape = object({
-  ...ownerFields,
-  topologies: optional(list(topologyShape)),
-  schedulerDisplayResource: optional(flag),
+export const topologiesShape = z.strictObject({
+  topologies: z.array(topologyShape),
+  schedulerDisplayResource: z.boolean(),
 });
 
-export const historyShape = object({ "topo-history": list(text) });
+const ownerFields = {
+  owner: z.string(),
+  totalTopologies: integer,
+  totalExecutors: integer,
+  totalWorkers: integer,
+  totalTasks: integer,
+  totalMemoryUsage: z.number(),
+  totalCpuUsage: z.number(),
+  memoryGuarantee: z.union([z.number(), z.enum(["N/A"])]),
+  cpuGuarantee: z.union([z.number(), z.enum(["N/A"])]),
+  isolatedNodes: integer,
+  memoryGuaranteeRemaining: z.union([z.number(), z.enum(["N/A"])]),
+  cpuGuaranteeRemaining: z.union([z.number(), z.enum(["N/A"])]),
+  totalReqOnHeapMem: z.number(),
+  totalReqOffHeapMem: z.number(),
+  totalReqMem: z.number(),
+  totalReqCpu: z.number(),
+  totalAssignedOnHeapMem: z.number(),
+  totalAssignedOffHeapMem: z.number(),
+};
+
+export const ownersShape = z.strictObject({
+  owners: z.array(z.strictObject(ownerFields)),
+  schedulerDisplayResource: z.boolean(),
+});
+
+export const ownerShape = z.strictObject({
+  ...ownerFields,
+  topologies: z.array(topologyShape).optional(),
+  schedulerDisplayResource: z.boolean().optional(),
+});
+
+export const historyShape = z.strictObject({ "topo-history": z.array(z.string()) });
 
 const componentFields = {
-  executors: whole,
-  tasks: whole,
-  emitted: whole,
-  transferred: whole,
-  acked: whole,
-  failed: whole,
-  requestedMemOnHeap: optional(number),
-  requestedMemOffHeap: optional(number),
-  requestedCpu: optional(number),
-  requestedGenericResourcesComp: text,
-  lastError: text,
-  errorHost: text,
-  errorPort: nullable(whole),
-  errorTime: nullable(whole),
-  errorLapsedSecs: nullable(whole),
-  errorWorkerLogLink: text,
+  executors: integer,
+  tasks: integer,
+  emitted: integer,
+  transferred: integer,
+  acked: integer,
+  failed: integer,
+  requestedMemOnHeap: z.number().optional(),
+  requestedMemOffHeap: z.number().optional(),
+  requestedCpu: z.number().optional(),
+  requestedGenericResourcesComp: z.string(),
+  lastError: z.string(),
+  errorHost: z.string(),
+  errorPort: integer.nullable(),
+  errorTime: integer.nullable(),
+  errorLapsedSecs: integer.nullable(),
+  errorWorkerLogLink: z.string(),
 };
 
 const windowFields = {
-  window: text,
-  windowPretty: text,
-  emitted: whole,
-  transferred: whole,
-  acked: whole,
-  failed: whole,
+  window: z.string(),
+  windowPretty: z.string(),
+  emitted: integer,
+  transferred: integer,
+  acked: integer,
+  failed: integer,
 };
 
-export const topologyPageShape = object({
+export const topologyPageShape = z.strictObject({
   ...topologyFields,
-  user: nullable(text),
-  schedulerDisplayResource: flag,
-  requestedRegularOnHeapMem: number,
-  requestedSharedOnHeapMem: number,
-  requestedRegularOffHeapMem: number,
-  requestedSharedOffHeapMem: number,
-  assignedRegularOnHeapMem: number,
-  assignedSharedOnHeapMem: number,
-  assignedRegularOffHeapMem: number,
-  assignedSharedOffHeapMem: number,
-  window: text,
-  windowHint: text,
-  msgTimeout: number,
-  topologyStats: list(object({ ...windowFields, completeLatency: text })),
-  spouts: list(object({ ...componentFields, spoutId: text, encodedSpoutId: text, completeLatency: text })),
-  bolts: list(
-    object({
+  user: z.string().nullable(),
+  schedulerDisplayResource: z.boolean(),
+  requestedRegularOnHeapMem: z.number(),
+  requestedSharedOnHeapMem: z.number(),
+  requestedRegularOffHeapMem: z.number(),
+  requestedSharedOffHeapMem: z.number(),
+  assignedRegularOnHeapMem: z.number(),
+  assignedSharedOnHeapMem: z.number(),
+  assignedRegularOffHeapMem: z.number(),
+  assignedSharedOffHeapMem: z.number(),
+  window: z.string(),
+  windowHint: z.string(),
+  msgTimeout: z.number(),
+  topologyStats: z.array(z.strictObject({ ...windowFields, completeLatency: z.string() })),
+  spouts: z.array(
+    z.strictObject({
       ...componentFields,
-      boltId: text,
-      encodedBoltId: text,
-      capacity: text,
-      executeLatency: text,
-      executed: whole,
-      processLatency: text,
+      spoutId: z.string(),
+      encodedSpoutId: z.string(),
+      completeLatency: z.string(),
     }),
   ),
-  workers: list(workerShape),
+  bolts: z.array(
+    z.strictObject({
+      ...componentFields,
+      boltId: z.string(),
+      encodedBoltId: z.string(),
+      capacity: z.string(),
+      executeLatency: z.string(),
+      executed: integer,
+      processLatency: z.string(),
+    }),
+  ),
+  workers: z.array(workerShape),
   /** The workers are Java processes. */
-  isJava: flag,
-  configuration: record(anything),
-  debug: flag,
-  samplingPct: number,
-  visualizationTable: list(anything),
+  isJava: z.boolean(),
+  configuration: z.record(z.string(), z.unknown()),
+  debug: z.boolean(),
+  samplingPct: z.number(),
+  visualizationTable: z.array(z.unknown()),
   ...linksElsewhereShape,
 });
 
-const partitionLag = object({ consumerCommittedOffset: whole, logHeadOffset: whole, lag: whole });
+const partitionLag = z.strictObject({ consumerCommittedOffset: integer, logHeadOffset: integer, lag: integer });
 
 /** The keys are spouts. A result is by topic, then by partition. */
-export const lagShape = record(
-  object({
-    spoutId: text,
-    spoutType: oneOf("KAFKA"),
-    spoutLagResult: optional(record(record(partitionLag))),
-    errorInfo: optional(text),
+export const lagShape = z.record(
+  z.string(),
+  z.strictObject({
+    spoutId: z.string(),
+    spoutType: z.enum(["KAFKA"]),
+    spoutLagResult: z.record(z.string(), z.record(z.string(), partitionLag)).optional(),
+    errorInfo: z.string().optional(),
   }),
 );
 
-const byStream = <T>(value: Shape<T>) => list(object({ stream_id: text, value }));
+const byStream = <T extends z.ZodType>(value: T) => z.array(z.strictObject({ stream_id: z.string(), value }));
 
-const byInput = <T>(value: Shape<T>) => list(object({ component_id: text, stream_id: text, value }));
+const byInput = <T extends z.ZodType>(value: T) =>
+  z.array(z.strictObject({ component_id: z.string(), stream_id: z.string(), value }));
 
-export const topologyMetricsShape = object({
-  window: text,
-  windowHint: text,
-  spouts: list(
-    object({
-      id: text,
-      emitted: byStream(whole),
-      transferred: byStream(whole),
-      acked: byStream(whole),
-      failed: byStream(whole),
-      complete_ms_avg: byStream(text),
+export const topologyMetricsShape = z.strictObject({
+  window: z.string(),
+  windowHint: z.string(),
+  spouts: z.array(
+    z.strictObject({
+      id: z.string(),
+      emitted: byStream(integer),
+      transferred: byStream(integer),
+      acked: byStream(integer),
+      failed: byStream(integer),
+      complete_ms_avg: byStream(z.string()),
     }),
   ),
-  bolts: list(
-    object({
-      id: text,
-      emitted: byStream(whole),
-      transferred: byStream(whole),
-      acked: byInput(whole),
-      failed: byInput(whole),
-      process_ms_avg: byInput(text),
-      executed: byInput(whole),
-      executed_ms_avg: byInput(text),
+  bolts: z.array(
+    z.strictObject({
+      id: z.string(),
+      emitted: byStream(integer),
+      transferred: byStream(integer),
+      acked: byInput(integer),
+      failed: byInput(integer),
+      process_ms_avg: byInput(z.string()),
+      executed: byInput(integer),
+      executed_ms_avg: byInput(z.string()),
     }),
   ),
   /** `executors` has their number for each component. */
-  threads: list(object({ host: text, port: whole, thread: whole, busyPercent: whole, executors: record(whole) })),
-  /** The bolts that one core holds back, and the command that helps. Null: the bolt needs more tasks. */
-  heldBack: list(object({ component: text, command: nullable(text) })),
-});
-
-const componentShape = object({
-  ":type": oneOf("spout", "bolt"),
-  ":capacity": number,
-  /** Milliseconds until a tuple is acked: as a whole tree for a spout, by the bolt itself for a bolt. */
-  ":latency": number,
-  ":transferred": whole,
-  ":stats": list(
-    object({ ":host": text, ":port": whole, ":uptime_secs": whole, ":transferred": nullable(record(record(number))) }),
+  threads: z.array(
+    z.strictObject({
+      host: z.string(),
+      port: integer,
+      thread: integer,
+      busyPercent: integer,
+      executors: z.record(z.string(), integer),
+    }),
   ),
-  ":link": text,
-  ":inputs": list(object({ ":component": text, ":stream": text, ":sani-stream": text, ":grouping": text })),
+  /** The bolts that one core holds back, and the command that helps. Null: the bolt needs more tasks. */
+  heldBack: z.array(z.strictObject({ component: z.string(), command: z.string().nullable() })),
 });
 
-export const visualizationShape = record(componentShape);
+const componentShape = z.strictObject({
+  ":type": z.enum(["spout", "bolt"]),
+  ":capacity": z.number(),
+  /** Milliseconds until a tuple is acked: as a whole tree for a spout, by the bolt itself for a bolt. */
+  ":latency": z.number(),
+  ":transferred": integer,
+  ":stats": z.array(
+    z.strictObject({
+      ":host": z.string(),
+      ":port": integer,
+      ":uptime_secs": integer,
+      ":transferred": z.record(z.string(), z.record(z.string(), z.number())).nullable(),
+    }),
+  ),
+  ":link": z.string(),
+  ":inputs": z.array(
+    z.strictObject({
+      ":component": z.string(),
+      ":stream": z.string(),
+      ":sani-stream": z.string(),
+      ":grouping": z.string(),
+    }),
+  ),
+});
 
-const stream = object({ ":stream": text, ":sani-stream": text, ":checked": flag });
+export const visualizationShape = z.record(z.string(), componentShape);
 
-export const visualizationInitShape = object({ visualizationTable: list(object({ ":row": list(stream) })) });
+const stream = z.strictObject({ ":stream": z.string(), ":sani-stream": z.string(), ":checked": z.boolean() });
+
+export const visualizationInitShape = z.strictObject({
+  visualizationTable: z.array(z.strictObject({ ":row": z.array(stream) })),
+});
 
 /** One value for each of `timesMs`. Null: nimbus did not answer then, or there was nothing to measure. */
-const curve = list(nullable(number));
+const curve = z.array(z.number().nullable());
 
 /** Null: no such topology has run within the last hour. */
-export const curvesShape = object({
-  curves: nullable(
-    object({
-      id: text,
-      name: text,
-      stepMs: whole,
+export const curvesShape = z.strictObject({
+  curves: z
+    .strictObject({
+      id: z.string(),
+      name: z.string(),
+      stepMs: integer,
       /** Milliseconds since 1970, oldest first. */
-      timesMs: list(number),
-      components: list(
-        object({
-          id: text,
-          type: oneOf("spout", "bolt"),
+      timesMs: z.array(z.number()),
+      components: z.array(
+        z.strictObject({
+          id: z.string(),
+          type: z.enum(["spout", "bolt"]),
           /** A spout emits them, and a bolt executes them. */
           tuplesPerSecond: curve,
           /** The complete latency of a spout, or the execute latency of a bolt. */
@@ -236,7 +260,13 @@ export const curvesShape = object({
           capacity: curve,
         }),
       ),
-      marks: list(object({ atMs: number, kind: oneOf("worker-ended", "rebalance", "kill", "error"), text })),
-    }),
-  ),
+      marks: z.array(
+        z.strictObject({
+          atMs: z.number(),
+          kind: z.enum(["worker-ended", "rebalance", "kill", "error"]),
+          text: z.string(),
+        }),
+      ),
+    })
+    .nullable(),
 });

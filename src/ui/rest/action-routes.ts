@@ -1,31 +1,23 @@
 /** The routes that change something. They always use POST. Source of the paths: Storm 2.8, StormApiResource, where profiling uses GET. */
-import {
-  logConfigShape,
-  logConfigWantedShape,
-  number,
-  object,
-  oneOf,
-  optional,
-  record,
-  type ShapeType,
-  text,
-  whole,
-} from "../../client/ui-api/index.ts";
+import * as z from "zod";
+import { integer, logConfigShape, logConfigWantedShape, type ShapeType } from "../../client/ui-api/index.ts";
 import type { RebalanceOptions } from "../../wire/thrift/index.ts";
 import { logConfig, wantedLogConfig } from "./answers/log-config.ts";
 import type { ApiWorld } from "./api-world.ts";
 import { type ApiCall, post, type Route } from "./route.ts";
 
-const done = object({ topologyOperation: text, topologyId: text, status: oneOf("success") });
+const done = z.strictObject({ topologyOperation: z.string(), topologyId: z.string(), status: z.enum(["success"]) });
 
-const rebalanceBody = optional(
-  object({
-    rebalanceOptions: optional(object({ numWorkers: optional(whole), executors: optional(record(whole)) })),
-  }),
-);
+const rebalanceBody = z
+  .strictObject({
+    rebalanceOptions: z
+      .strictObject({ numWorkers: integer.optional(), executors: z.record(z.string(), integer).optional() })
+      .optional(),
+  })
+  .optional();
 
 /** The answer for Java's profiler, since a storm-lab worker is not a Java process. */
-const disabled = object({ status: oneOf("disabled"), message: text });
+const disabled = z.strictObject({ status: z.enum(["disabled"]), message: z.string() });
 
 export const actionRoutes: readonly Route[] = [
   post("topology/{id}/activate", "start its spouts", { answer: done }, async ({ nimbus }, { params: { id = "" } }) => {
@@ -106,8 +98,7 @@ async function debug({ nimbus }: ApiWorld, { params }: ApiCall<unknown>) {
   const { id = "", component = "", action = "", pct = "" } = params;
   if (action !== "enable" && action !== "disable") throw new BadPath(`debug is to enable or disable, not to ${action}`);
   const samplingPercentage = wholeOf("the percentage", pct);
-  if (number.fault(samplingPercentage, "") !== null || samplingPercentage > 100)
-    throw new BadPath(`a percentage is at most 100, not ${pct}`);
+  if (samplingPercentage > 100) throw new BadPath(`a percentage is at most 100, not ${pct}`);
   await nimbus.debug({ name: await nameOf(nimbus, id), component, enable: action === "enable", samplingPercentage });
   return success(`debug/${action}`, id);
 }

@@ -1,5 +1,6 @@
 /** The REST API. It turns a request into its answer. */
 import { isStormLabError, messageOf, writeJson } from "../../base/index.ts";
+import { findSchemaError } from "../../client/ui-api/index.ts";
 import { faultAnswer, type HttpAnswer } from "../../http/index.ts";
 import type { HttpRequest } from "../../wire/http/index.ts";
 import { actionRoutes, BadPath } from "./action-routes.ts";
@@ -94,7 +95,7 @@ function braces({ path }: Route): number {
 function queryFault({ asks }: Route, query: ReadonlyMap<string, string>): string | null {
   if (query.has("callback")) return "JSONP is not answered: it gives what is asked to any page";
   for (const name of asks) {
-    const fault = query.has(name) ? queryShapes[name].fault(query.get(name), name) : null;
+    const fault = query.has(name) ? findSchemaError(queryShapes[name], query.get(name), name) : null;
     if (fault !== null && query.get(name) !== "") return fault;
   }
   return null;
@@ -109,9 +110,10 @@ function bodyOf({ body: shape }: Route, bytes: Uint8Array): unknown {
   } catch (error) {
     throw new BadPath(`the body is no JSON: ${messageOf(error)}`);
   }
-  const fault = shape.fault(value, "the body");
+  const fault = findSchemaError(shape, value, "the body");
   if (fault !== null) throw new BadPath(fault);
-  return value;
+  // The handler gets zod's copy, which holds only what was checked.
+  return shape.parse(value);
 }
 
 /** Returns status 500 for everything that nimbus refuses, like Storm. */

@@ -1,11 +1,12 @@
 /**
  * Describes the REST API as an OpenAPI document, made from the table of routes and shapes that the daemon itself uses. Source: OpenAPI 3.1.
  */
-import { type JsonSchema, object, text } from "../../client/ui-api/index.ts";
+import * as z from "zod";
+import { toJsonSchema } from "../../client/ui-api/index.ts";
 import { stormVersion } from "../../state/index.ts";
 import { queryShapes, type Route } from "./route.ts";
 
-const failureShape = object({ error: text, errorMessage: text });
+const failureShape = z.strictObject({ error: z.string(), errorMessage: z.string() });
 
 export function openApiDocument(routes: readonly Route[]): unknown {
   const paths: Record<string, Record<string, unknown>> = {};
@@ -31,21 +32,19 @@ function operation({ method, path, summary, asks, body, answer }: Route): unknow
     required: true,
     schema: { type: "string" },
   }));
-  const query = asks.map((name) => ({ name, in: "query", required: false, schema: queryShapes[name].schema }));
+  const query = asks.map((name) => ({ name, in: "query", required: false, schema: toJsonSchema(queryShapes[name]) }));
   return {
     operationId: `${method.toLowerCase()} ${path}`.replace(/[^A-Za-z]+/g, "-").replace(/-$/, ""),
     summary,
     parameters: [...params, ...query],
-    ...(body === null
-      ? {}
-      : { requestBody: { required: body.fault(undefined, "") !== null, content: json(body.schema) } }),
+    ...(body === null ? {} : { requestBody: { required: !body.safeParse(undefined).success, content: json(body) } }),
     responses: {
-      200: { description: "as asked", content: json(answer.schema) },
-      default: { description: "why not", content: json(failureShape.schema) },
+      200: { description: "as asked", content: json(answer) },
+      default: { description: "why not", content: json(failureShape) },
     },
   };
 }
 
-function json(schema: JsonSchema): unknown {
-  return { "application/json": { schema } };
+function json(schema: z.ZodType): unknown {
+  return { "application/json": { schema: toJsonSchema(schema) } };
 }

@@ -1,7 +1,7 @@
 /** The routes that only read. Source of the paths: Storm 2.8, StormApiResource. */
+import * as z from "zod";
 import { readJson } from "../../base/index.ts";
 import {
-  anything,
   clusterSummaryShape,
   componentPageShape,
   historyShape,
@@ -10,7 +10,6 @@ import {
   nimbusSummaryShape,
   ownerShape,
   ownersShape,
-  record,
   supervisorPageShape,
   supervisorSummaryShape,
   topologiesShape,
@@ -33,8 +32,12 @@ import type { ApiWorld } from "./api-world.ts";
 import { type ApiCall, get, type Route } from "./route.ts";
 
 export const readRoutes: readonly Route[] = [
-  get("cluster/configuration", "nimbus' storm.yaml with all defaults", record(anything), async ({ nimbus }) =>
-    confWithoutSecrets(readJson(await nimbus.getNimbusConf({})) as Readonly<Record<string, unknown>>),
+  get(
+    "cluster/configuration",
+    "nimbus' storm.yaml with all defaults",
+    z.record(z.string(), z.unknown()),
+    async ({ nimbus }) =>
+      confWithoutSecrets(readJson(await nimbus.getNimbusConf({})) as Readonly<Record<string, unknown>>),
   ),
   get("cluster/summary", "the cluster in numbers", clusterSummaryShape, async (world) =>
     clusterSummary(await world.nimbus.getClusterInfo({}), world),

@@ -1,5 +1,6 @@
 /** Defines a route of the REST API: its path, its parameters and its answer. */
-import { matching, type Shape } from "../../client/ui-api/index.ts";
+import type * as z from "zod";
+import { patternString, type ShapeType } from "../../client/ui-api/index.ts";
 import type { ApiWorld } from "./api-world.ts";
 import { allTime } from "./pretty.ts";
 
@@ -21,37 +22,40 @@ export interface Route<B = unknown> {
   readonly summary: string;
   /** The names of the query parameters. */
   readonly asks: readonly QueryName[];
-  readonly body: Shape<B> | null;
-  readonly answer: Shape<unknown>;
+  readonly body: z.ZodType<B> | null;
+  readonly answer: z.ZodType;
   readonly run: (world: ApiWorld, call: ApiCall<B>) => Promise<unknown>;
 }
 
 /** Both the check and the OpenAPI document use these shapes. */
 export const queryShapes = {
-  window: matching(/^(?::all-time|\d{1,9})$/, "seconds, such as 600, 10800 and 86400, or :all-time"),
-  sys: matching(/^\w{0,8}$/, "true for components and streams of the system, too; any other word, even 1, means false"),
-  id: matching(/^.{1,256}$/, "the id of a supervisor"),
-  host: matching(/^.{1,256}$/, "the host of supervisors"),
-  path: matching(/^\/.{0,4096}$/, "the path of a node, from /"),
+  window: patternString(/^(?::all-time|\d{1,9})$/, "seconds, such as 600, 10800 and 86400, or :all-time"),
+  sys: patternString(
+    /^\w{0,8}$/,
+    "true for components and streams of the system, too; any other word, even 1, means false",
+  ),
+  id: patternString(/^.{1,256}$/, "the id of a supervisor"),
+  host: patternString(/^.{1,256}$/, "the host of supervisors"),
+  path: patternString(/^\/.{0,4096}$/, "the path of a node, from /"),
 } as const;
 
 export type QueryName = keyof typeof queryShapes;
 
-export function get<A>(
+export function get<A extends z.ZodType>(
   path: string,
   summary: string,
-  answer: Shape<A>,
-  run: (world: ApiWorld, call: ApiCall<null>) => Promise<A>,
+  answer: A,
+  run: (world: ApiWorld, call: ApiCall<null>) => Promise<ShapeType<A>>,
   asks: readonly QueryName[] = [],
 ): Route {
   return { method: "GET", path, summary, asks, body: null, answer, run: run as Route["run"] };
 }
 
-export function post<A, B>(
+export function post<A extends z.ZodType, B>(
   path: string,
   summary: string,
-  { body, answer }: { readonly body?: Shape<B>; readonly answer: Shape<A> },
-  run: (world: ApiWorld, call: ApiCall<B>) => Promise<A>,
+  { body, answer }: { readonly body?: z.ZodType<B>; readonly answer: A },
+  run: (world: ApiWorld, call: ApiCall<B>) => Promise<ShapeType<A>>,
 ): Route {
   return { method: "POST", path, summary, asks: [], body: body ?? null, answer, run: run as Route["run"] };
 }

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
 import type { UiAnswers } from "../../../src/client/index.ts";
-import { lagShape, type ShapeType } from "../../../src/client/ui-api/index.ts";
+import { findSchemaError, lagShape, type ShapeType } from "../../../src/client/ui-api/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
 import { clusterHome } from "../../e2e/cluster-processes.ts";
 import { deadline, eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
@@ -86,7 +86,7 @@ async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void
     return said.words?.errorInfo?.includes("did not answer within") === true ? undefined : said;
   };
   const answer = await eventually(ask, timeouts.largeCluster, "the lag");
-  assert.equal(lagShape.fault(answer, "lag"), null);
+  assert.equal(findSchemaError(lagShape, answer, "lag"), null);
   assert.deepEqual(Object.keys(answer).sort(), ["away", "words"]);
   assert.match(answer.away?.errorInfo ?? "", /^Unable to get offset lags for kafka/);
   const partitions = Object.values(answer.words?.spoutLagResult?.words ?? assert.fail(answer.words?.errorInfo));

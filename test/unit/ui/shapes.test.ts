@@ -2,32 +2,22 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import * as z from "zod";
 import { urlEncoded } from "../../../src/base/index.ts";
-import {
-  either,
-  list,
-  nullable,
-  number,
-  object,
-  oneOf,
-  optional,
-  record,
-  text,
-  whole,
-} from "../../../src/client/ui-api/index.ts";
+import { findSchemaError, integer, toJsonSchema } from "../../../src/client/ui-api/index.ts";
 import { decimals, genericText, uptimeText, windowText } from "../../../src/ui/rest/pretty.ts";
 import { pathParams } from "../../../src/ui/rest/route.ts";
 
 describe("a shape", () => {
-  const shape = object({
-    name: text,
-    size: optional(whole),
-    tags: list(oneOf("a", "b")),
-    more: record(nullable(number)),
+  const shape = z.strictObject({
+    name: z.string(),
+    size: integer.optional(),
+    tags: z.array(z.enum(["a", "b"])),
+    more: z.record(z.string(), z.number().nullable()),
   });
 
   it("names the place and what must be there", () => {
-    const fault = (value: unknown) => shape.fault(value, "it");
+    const fault = (value: unknown) => findSchemaError(shape, value, "it");
     assert.equal(fault({ name: "x", tags: ["a"], more: { k: null, l: 1.5 } }), null);
     assert.equal(fault({ name: "x", size: 2, tags: [], more: {} }), null);
     assert.equal(fault({ tags: [], more: {} }), "it.name is not there");
@@ -38,17 +28,17 @@ describe("a shape", () => {
     assert.equal(fault({ name: "x", tags: [], more: {}, extra: 1 }), "it has no extra");
     assert.equal(fault(JSON.parse('{"name":"x","tags":[],"more":{},"__proto__":1}')), "it has no __proto__");
     assert.equal(fault([]), "it must be an object");
-    assert.equal(either(number, oneOf("N/A")).fault("n/a", "it"), 'it must be "N/A"');
+    assert.equal(findSchemaError(z.union([z.number(), z.enum(["N/A"])]), "n/a", "it"), 'it must be "N/A"');
   });
 
   it("is a JSON Schema too", () => {
-    assert.deepEqual(shape.schema, {
+    assert.deepEqual(toJsonSchema(shape), {
       type: "object",
       properties: {
         name: { type: "string" },
         size: { type: "integer" },
         tags: { type: "array", items: { type: "string", enum: ["a", "b"] } },
-        more: { type: "object", additionalProperties: { anyOf: [{ type: "number" }, { type: "null" }] } },
+        more: { type: "object", additionalProperties: { type: ["number", "null"] } },
       },
       required: ["name", "tags", "more"],
       additionalProperties: false,
