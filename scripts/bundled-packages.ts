@@ -26,8 +26,9 @@ export const wasmInside: Plugin = {
 /**
  * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one. Users would get a warning or a refusal when
  * they install storm-lab. So it is no dependency, and is bundled into dist/ with everything it needs.
+ * The others are bundled because every command loads a small part of them.
  */
-export const carriedPackages: readonly string[] = ["@platformatic/kafka"];
+export const carriedPackages: readonly string[] = ["@platformatic/kafka", "get-east-asian-width", "tar"];
 
 /** These dependencies are bundled, too. Almost every command would load their 174 files, which took a third of the time of `ps`. */
 const loadedByAll = ["commander", "yaml", "zod"];

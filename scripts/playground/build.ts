@@ -56,10 +56,12 @@ function withoutNode(root: string): Plugin {
         path: join(resolveDir, path),
         sideEffects: false,
       }));
-      onResolve({ filter: /^(node:|(ioredis|msgpackr|node-zookeeper-client|snappyjs|yaml|zeromq)\b)/ }, ({ path }) =>
-        packages[path] === undefined
-          ? { path: own("node-modules.cjs") }
-          : resolve(packages[path], { kind: "import-statement", resolveDir: root }),
+      onResolve(
+        { filter: /^(node:|(ioredis|msgpackr|node-zookeeper-client|snappyjs|tar|yaml|zeromq)\b)/ },
+        ({ path }) =>
+          packages[path] === undefined
+            ? { path: own("node-modules.cjs") }
+            : resolve(packages[path], { kind: "import-statement", resolveDir: root }),
       );
     },
   };

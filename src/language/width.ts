@@ -2,15 +2,8 @@
  * Measures and wraps text in a terminal's cells. A Chinese character takes two cells, and Chinese lines break between characters, not at
  * spaces. This code is pure.
  */
+import { eastAsianWidth } from "get-east-asian-width";
 
-/** East Asian Wide and Fullwidth, and emoji. Source: Unicode TR11. */
-const wide = new RegExp(
-  [
-    "[\\u1100-\\u115f\\u2e80-\\u303e\\u3041-\\u33ff\\u3400-\\u4dbf\\u4e00-\\u9fff\\ua000-\\ua4cf\\uac00-\\ud7a3",
-    "\\uf900-\\ufaff\\ufe30-\\ufe6f\\uff00-\\uff60\\uffe0-\\uffe6\\u{1f300}-\\u{1faff}\\u{20000}-\\u{3fffd}]",
-  ].join(""),
-  "u",
-);
 const wideLetter = /\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Hangul}/u;
 const nothingWide = /\p{Mn}|\p{Me}|[\u200b-\u200c]|\u200d|\ufe0f/u;
 /** A word, a wide character, or text between backticks. Each includes punctuation that must not begin a line, and the space after it. */
@@ -24,14 +17,19 @@ export function widthOf(text: string): number {
 
 function widthOfCharacter(character: string): number {
   if (character < "\u0300") return 1;
-  return nothingWide.test(character) ? 0 : wide.test(character) ? 2 : 1;
+  return nothingWide.test(character) ? 0 : isWide(character) ? 2 : 1;
+}
+
+/** Wide and Fullwidth characters take two cells; most emoji are among them. Source: Unicode TR11. */
+function isWide(character: string): boolean {
+  return eastAsianWidth(character.codePointAt(0) ?? 0) === 2;
 }
 
 /** Joins lines again. Chinese needs no space where a line was broken, except between Chinese and Latin text. */
 export function joinedLines(lines: readonly string[]): string {
   return lines.reduce((text, line) => {
     const sides = [text.at(-1) ?? "", line[0] ?? ""];
-    const others = sides.filter((side) => !wide.test(side));
+    const others = sides.filter((side) => !isWide(side));
     const isMixed = others.length === 1 && /[!-~]/.test(others[0] ?? "") && sides.some((side) => wideLetter.test(side));
     return `${text}${others.length === 2 || isMixed ? " " : ""}${line}`;
   });

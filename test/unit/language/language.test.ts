@@ -29,6 +29,8 @@ it("says one slot and two slots", () => {
 
 it("breaks Chinese between characters, never before a closing mark, and counts two columns for each", () => {
   assert.equal(widthOf("a中文"), 5);
+  // These are the widths of wcwidth in glibc 2.36.
+  assert.deepEqual(["✅", "🌡", "，", "─", "e\u0301"].map(widthOf), [2, 1, 2, 1, 1]);
   assert.deepEqual(wrapped("中文字 and words", 7), ["中文字", "and", "words"]);
   assert.deepEqual(wrapped("中文字符", 4), ["中文", "字符"]);
   assert.deepEqual(wrapped("中文字，符", 6), ["中文", "字，符"]);

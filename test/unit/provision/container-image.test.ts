@@ -18,9 +18,9 @@ describe("an archive for a container engine", () => {
     const [folder, file, content, link] = [0, 1, 2, 3].map((index) =>
       bytes.subarray(index * block, (index + 1) * block),
     );
-    assert.deepEqual(fieldsOf(folder), { name: "etc/", mode: "0000755", size: "00000000000", type: "5", to: "" });
-    assert.deepEqual(fieldsOf(file), { name: "etc/name", mode: "0000644", size: "00000000006", type: "0", to: "" });
-    assert.deepEqual(fieldsOf(link), { name: "bin", mode: "0000777", size: "00000000000", type: "2", to: "usr/bin" });
+    assert.deepEqual(fieldsOf(folder), { name: "etc/", mode: 0o755, size: 0, type: "5", to: "" });
+    assert.deepEqual(fieldsOf(file), { name: "etc/name", mode: 0o644, size: 6, type: "0", to: "" });
+    assert.deepEqual(fieldsOf(link), { name: "bin", mode: 0o777, size: 0, type: "2", to: "usr/bin" });
     assert.equal(content?.toString("latin1").replace(/\0+$/, ""), "node1\n");
     assertEvery(bytes.subarray(4 * block), (byte) => byte === 0);
   });
@@ -92,11 +92,17 @@ async function joined(bytes: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-function fieldsOf(header: Buffer | undefined): Record<string, string> {
+function fieldsOf(header: Buffer | undefined): Record<string, string | number> {
   if (header === undefined) return {};
   assert.equal(text(header, 257, 5), "ustar");
-  const [name, mode, size] = [text(header, 0, 100), text(header, 100, 8), text(header, 124, 12)];
-  return { name, mode, size, type: text(header, 156, 1), to: text(header, 157, 100) };
+  const octal = (at: number, length: number) => Number.parseInt(text(header, at, length), 8);
+  return {
+    name: text(header, 0, 100),
+    mode: octal(100, 8),
+    size: octal(124, 12),
+    type: text(header, 156, 1),
+    to: text(header, 157, 100),
+  };
 }
 
 function text(header: Buffer, at: number, length: number): string {
