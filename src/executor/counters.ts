@@ -1,7 +1,11 @@
-/** Plain data: what a task has counted for each stream since its start. Storm's executor statistics are made from it. */
+/**
+ * Plain data: what a task has counted for each stream since its start. Only this file copies the live counters. Storm's executor
+ * statistics, Prometheus metrics and results are all made from its snapshot.
+ */
 import type { BoltTask } from "./bolt-task.ts";
 import type { StreamInfo } from "./plan.ts";
 import type { SpoutTask } from "./spout-task.ts";
+import type { LatencySnapshot } from "./stats.ts";
 
 /** Measured durations, one for each sampled tuple. */
 export interface Samples {
@@ -10,63 +14,68 @@ export interface Samples {
 }
 
 /** Counts of one stream that a task emits. `acked`, `failed` and `complete` count only a spout's tracked tuples. */
-export interface OutputCounters {
+export interface OutputCounters<S extends Samples = Samples> {
   readonly streamId: string;
   readonly emitted: number;
   readonly transferred: number;
   readonly acked: number;
   readonly failed: number;
-  readonly complete: Samples;
+  readonly complete: S;
 }
 
 /** Counts of one stream that a bolt's task executes. Ticks are such a stream, too. */
-export interface InputCounters {
+export interface InputCounters<S extends Samples = Samples> {
   readonly componentId: string;
   readonly streamId: string;
   readonly executed: number;
   readonly acked: number;
   readonly failed: number;
-  readonly execute: Samples;
-  readonly process: Samples;
+  readonly execute: S;
+  readonly process: S;
 }
 
-export interface TaskCounters {
+export interface TaskCounters<S extends Samples = Samples> {
   readonly taskId: number;
   readonly componentId: string;
   readonly kind: "spout" | "bolt";
   /** System streams are left out. */
-  readonly outputs: readonly OutputCounters[];
-  readonly inputs: readonly InputCounters[];
+  readonly outputs: readonly OutputCounters<S>[];
+  readonly inputs: readonly InputCounters<S>[];
 }
 
-export function spoutCounters(task: SpoutTask): TaskCounters {
-  return { ...common(task), kind: "spout", inputs: [] };
+/** A task's counters at one moment, with the distribution of each duration. */
+export interface TaskSnapshot extends TaskCounters<LatencySnapshot> {
+  /** Only for spouts: the number of tracked tuples that are neither acked nor failed. */
+  readonly pending: number;
+  /** Only for bolts: how many of the acked tuples belonged to a tuple tree. */
+  readonly trackedAcks?: number;
 }
 
-/** `streams` are the plan's streams. */
-export function boltCounters(task: BoltTask, streams: readonly StreamInfo[]): TaskCounters {
-  const inputs: InputCounters[] = [];
+/** Copies a spout's counters. It calls no user code. */
+export function snapshotSpout(task: SpoutTask): TaskSnapshot {
+  return { ...snapshotOutputs(task), kind: "spout", inputs: [], pending: task.pendingCount };
+}
+
+/** Copies a bolt's counters. It calls no user code. `streams` are the plan's streams. */
+export function snapshotBolt(task: BoltTask, streams: readonly StreamInfo[]): TaskSnapshot {
+  const inputs: InputCounters<LatencySnapshot>[] = [];
   for (const [index, stats] of Object.entries(task.inputs)) {
     const stream = streams[Number(index)];
     if (stream === undefined) continue;
     const { componentId, streamId } = stream;
     const { executed, acked, failed } = stats;
-    const [execute, process] = [samples(stats.execute), samples(stats.process)];
+    const [execute, process] = [stats.execute.snapshot(), stats.process.snapshot()];
     inputs.push({ componentId, streamId, executed, acked, failed, execute, process });
   }
-  return { ...common(task), kind: "bolt", inputs };
+  return { ...snapshotOutputs(task), kind: "bolt", inputs, pending: 0, trackedAcks: task.trackedAcks };
 }
 
-function common(task: SpoutTask | BoltTask) {
-  const outputs: OutputCounters[] = [];
+function snapshotOutputs(task: SpoutTask | BoltTask) {
+  const outputs: OutputCounters<LatencySnapshot>[] = [];
   for (const [streamId, { info, emitted, transferred, tracked }] of task.outputs.streams) {
     if (info.system) continue;
     const { acked, failed } = tracked;
-    outputs.push({ streamId, emitted, transferred, acked, failed, complete: samples(tracked.complete) });
+    outputs.push({ streamId, emitted, transferred, acked, failed, complete: tracked.complete.snapshot() });
   }
   return { taskId: task.context.thisTaskId, componentId: task.context.thisComponentId, outputs };
-}
-
-function samples({ count, totalUs }: Samples): Samples {
-  return { count, totalUs };
 }

@@ -1,13 +1,20 @@
 /** Runs tasks: spout loop, bolt loop, groupings, acker and metrics. This code never sees a socket. */
 /** For a process that runs a single task. The caller provides the input and takes the output. */
 export { BoltTask } from "./bolt-task.ts";
-export type { InputCounters, OutputCounters, Samples, TaskCounters } from "./counters.ts";
+export {
+  type InputCounters,
+  type OutputCounters,
+  type Samples,
+  snapshotBolt,
+  snapshotSpout,
+  type TaskCounters,
+} from "./counters.ts";
 export type { Sightings } from "./debugging.ts";
 export { EdgeIds, idText } from "./edge-ids.ts";
 export type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
 export { BoltExecutor, type Executor } from "./executor.ts";
 export { Loop } from "./loop.ts";
-export { boltMetrics, type ComponentMetrics, componentMetrics, spoutMetrics, type TaskMetrics } from "./metrics.ts";
+export { type ComponentMetrics, componentMetrics, summarizeTask, type TaskMetrics } from "./metrics.ts";
 export type { RemoteOutlet } from "./outputs.ts";
 export { OutStream, TaskOutputs } from "./outputs.ts";
 export {

@@ -1,6 +1,5 @@
-/** Turns a task's counters into plain data, and sums them up by component. */
-import type { BoltTask } from "./bolt-task.ts";
-import type { SpoutTask } from "./spout-task.ts";
+/** Sums up the snapshots of tasks, by task and by component. This code is pure. */
+import type { TaskSnapshot } from "./counters.ts";
 import { addLatency, type LatencySnapshot, meanMs, noLatency, quantileMs } from "./stats.ts";
 import type { UserMetrics } from "./task-context.ts";
 
@@ -47,44 +46,32 @@ export interface ComponentMetrics {
   readonly gauges: Readonly<Record<string, Readonly<Record<number, number>>>>;
 }
 
-export function spoutMetrics(task: SpoutTask): TaskMetrics {
-  let acked = 0;
-  let failed = 0;
-  let complete: LatencySnapshot = noLatency;
-  for (const { tracked: stats } of task.outputs.streams.values()) {
-    acked += stats.acked;
-    failed += stats.failed;
-    complete = addLatency(complete, stats.complete.snapshot());
-  }
+/** Adds up a task's streams. `userMetrics` are the counters and gauges that the task has registered. */
+export function summarizeTask(snapshot: TaskSnapshot, userMetrics: UserMetrics): TaskMetrics {
+  const { taskId, componentId, kind, outputs, pending, trackedAcks } = snapshot;
+  const inputs = snapshot.inputs.filter(({ executed }) => executed > 0);
+  // A spout's acks are counted by the stream that it emits, and a bolt's by the stream that it executes.
+  const settled = kind === "spout" ? outputs : inputs;
   return {
-    ...common(task),
-    kind: "spout",
-    acked,
-    failed,
-    executed: 0,
-    pending: task.pendingCount,
-    complete,
-    ...noBoltTimes,
+    taskId,
+    componentId,
+    emitted: sumField(outputs, "emitted"),
+    transferred: sumField(outputs, "transferred"),
+    emittedByStream: Object.fromEntries(outputs.map(({ streamId, emitted }) => [streamId, emitted])),
+    ...userMetrics,
+    kind,
+    acked: sumField(settled, "acked"),
+    failed: sumField(settled, "failed"),
+    executed: sumField(inputs, "executed"),
+    pending,
+    ...(trackedAcks === undefined ? {} : { trackedAcks }),
+    execute: inputs.map(({ execute }) => execute).reduce(addLatency, noLatency),
+    process: inputs.map(({ process }) => process).reduce(addLatency, noLatency),
+    complete: outputs.map(({ complete }) => complete).reduce(addLatency, noLatency),
+    executedByStream: Object.fromEntries(
+      inputs.map((input) => [`${input.componentId}:${input.streamId}`, input.executed]),
+    ),
   };
-}
-
-export function boltMetrics(task: BoltTask, streamNames: readonly string[]): TaskMetrics {
-  let [acked, failed, executed] = [0, 0, 0];
-  let execute: LatencySnapshot = noLatency;
-  let process: LatencySnapshot = noLatency;
-  const executedByStream: Record<string, number> = {};
-  for (const [index, stats] of Object.entries(task.inputs)) {
-    const name = streamNames[Number(index)] ?? "";
-    if (stats.executed === 0) continue;
-    acked += stats.acked;
-    failed += stats.failed;
-    executed += stats.executed;
-    executedByStream[name] = stats.executed;
-    execute = addLatency(execute, stats.execute.snapshot());
-    process = addLatency(process, stats.process.snapshot());
-  }
-  const counts = { acked, failed, executed, pending: 0, trackedAcks: task.trackedAcks };
-  return { ...common(task), kind: "bolt", ...counts, execute, process, complete: noLatency, executedByStream };
 }
 
 /** `uptimeMs` is how long the tasks have run. Capacity is measured over this time (Storm: ten minutes at most). */
@@ -126,17 +113,6 @@ function usersOf(tasks: readonly TaskMetrics[]): Pick<ComponentMetrics, "counter
   return { counters: Object.fromEntries(counters), gauges: Object.fromEntries(gauges) };
 }
 
-const noBoltTimes = { execute: noLatency, process: noLatency, executedByStream: {} };
-
-function common(task: SpoutTask | BoltTask) {
-  let [emitted, transferred] = [0, 0];
-  const emittedByStream: Record<string, number> = {};
-  for (const [streamId, out] of task.outputs.streams) {
-    if (out.info.system) continue;
-    emitted += out.emitted;
-    transferred += out.transferred;
-    emittedByStream[streamId] = out.emitted;
-  }
-  const { thisTaskId: taskId, thisComponentId: componentId } = task.context;
-  return { taskId, componentId, emitted, transferred, emittedByStream, ...task.context.userMetrics() };
+function sumField<K extends string>(items: readonly Readonly<Record<K, number>>[], key: K): number {
+  return items.reduce((total, item) => total + item[key], 0);
 }

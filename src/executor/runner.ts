@@ -4,7 +4,7 @@ import type { IRichSpout, Published, StormTopology, TaskHook } from "../topology
 import { Acker, type LedgerEntry } from "./acker.ts";
 import { Acks, ackStreamsOf } from "./acks.ts";
 import { BoltTask } from "./bolt-task.ts";
-import { boltCounters, spoutCounters, type TaskCounters } from "./counters.ts";
+import { snapshotBolt, snapshotSpout, type TaskCounters, type TaskSnapshot } from "./counters.ts";
 import { Debugging, type Sightings } from "./debugging.ts";
 import { EdgeIds } from "./edge-ids.ts";
 import type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
@@ -14,7 +14,7 @@ import { FailureCleanups } from "./failure-cleanups.ts";
 import { IdleCheck } from "./idle-check.ts";
 import { Loads } from "./loads.ts";
 import { Loop } from "./loop.ts";
-import { boltMetrics, spoutMetrics, type TaskMetrics } from "./metrics.ts";
+import { summarizeTask, type TaskMetrics } from "./metrics.ts";
 import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
 import {
   componentOf,
@@ -256,15 +256,8 @@ export class TaskRunner {
 
   /** Throws the error of an author's gauge, after the listener was told. `results` does the same. */
   metrics(): TaskMetrics[] {
-    const names = this.options.plan.streams.map((stream) => `${stream.componentId}:${stream.streamId}`);
-    return [
-      ...this.spouts.flatMap(({ tasks }) =>
-        tasks.map((task) => this.calls.now(task.context, () => spoutMetrics(task))),
-      ),
-      ...this.bolts.flatMap(({ tasks }) =>
-        tasks.map((task) => this.calls.now(task.context, () => boltMetrics(task, names))),
-      ),
-    ];
+    const readUserMetrics = (context: TaskContext) => this.calls.now(context, () => context.userMetrics());
+    return this.mapSnapshots((snapshot, context) => summarizeTask(snapshot, readUserMetrics(context)));
   }
 
   /** The roots that this worker's ackers remember. */
@@ -274,10 +267,14 @@ export class TaskRunner {
 
   /** Returns the counts by stream. It calls none of the author's code. */
   counters(): TaskCounters[] {
+    return this.mapSnapshots((snapshot) => snapshot);
+  }
+
+  private mapSnapshots<T>(convert: (snapshot: TaskSnapshot, context: TaskContext) => T): T[] {
     const { streams } = this.options.plan;
     return [
-      ...this.spouts.flatMap(({ tasks }) => tasks.map(spoutCounters)),
-      ...this.bolts.flatMap(({ tasks }) => tasks.map((task) => boltCounters(task, streams))),
+      ...this.spouts.flatMap(({ tasks }) => tasks.map((task) => convert(snapshotSpout(task), task.context))),
+      ...this.bolts.flatMap(({ tasks }) => tasks.map((task) => convert(snapshotBolt(task, streams), task.context))),
     ];
   }
 

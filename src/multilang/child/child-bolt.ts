@@ -2,9 +2,10 @@
 import {
   BoltExecutor,
   BoltTask,
-  boltMetrics,
   Root,
   StreamInfo,
+  snapshotBolt,
+  summarizeTask,
   type TaskMetrics,
   type TopologyPlan,
 } from "../../executor/index.ts";
@@ -58,7 +59,7 @@ export class ChildBolt implements ChildTask {
   }
 
   metrics(): TaskMetrics {
-    return boltMetrics(this.#task, this.#streams.names);
+    return summarizeTask(snapshotBolt(this.#task, this.#streams.all), this.#task.context.userMetrics());
   }
 
   close(): Promise<void> {
@@ -76,9 +77,9 @@ class StreamNumbers {
     this.#last = tick;
   }
 
-  /** The names, at the index of their numbers. */
-  get names(): string[] {
-    return this.#streams.map(({ componentId, streamId }) => `${componentId}:${streamId}`);
+  /** The streams, at the index of their numbers. */
+  get all(): readonly StreamInfo[] {
+    return this.#streams;
   }
 
   of(componentId: string, streamId: string): StreamInfo {

@@ -7,7 +7,8 @@ import {
   openTaskScope,
   SpoutTask,
   StreamInfo,
-  spoutMetrics,
+  snapshotSpout,
+  summarizeTask,
   type TaskMetrics,
   TaskTuple,
 } from "../../executor/index.ts";
@@ -62,7 +63,7 @@ export class ChildSpout implements ChildTask {
   }
 
   metrics(): TaskMetrics {
-    return spoutMetrics(this.#task);
+    return summarizeTask(snapshotSpout(this.#task), this.#task.context.userMetrics());
   }
 
   close(): Promise<void> {
