@@ -3,7 +3,7 @@
 export { pause } from "../../src/base/index.ts";
 export { translateScheduling } from "../../src/language/index.ts";
 export { describeError } from "./error-text.ts";
-export { type JavaParts, javaEdit, javaFile, mavenBuild, withJava } from "./java-lab.ts";
+export { type JavaParts, javaEdit, mavenBuild, withJava } from "./java-lab.ts";
 export type {
   Act,
   Asked,

@@ -1,7 +1,9 @@
-/** Makes the Java form of a lab. It has the same steps and checks, and a Maven project in the lab's folder `java`. */
+/** Makes the Java form of a lab. It has the same steps and checks, texts of its own, and a Maven project in the lab's folder `java`. */
 import type { Act, ClusterLab, EditAct, LabStep } from "./lab.ts";
 
-export interface JavaParts extends Required<Pick<ClusterLab, "words" | "edits" | "files" | "mistakes">> {
+export interface JavaParts
+  extends Required<Pick<ClusterLab, "edits" | "files" | "mistakes">>,
+    Pick<ClusterLab, "starterEdits"> {
   /** What differs in a step, by its id. */
   readonly steps: Readonly<Record<string, Pick<LabStep, "check" | "proof">>>;
 }
@@ -23,7 +25,7 @@ export function withJava(lab: ClusterLab, parts: JavaParts): ClusterLab {
   return { ...lab, java };
 }
 
-export function javaFile(className: string): string {
+function javaFile(className: string): string {
   return `src/main/java/org/example/${className}.java`;
 }
 

@@ -15,11 +15,16 @@ const keptFolders = /^before-reset(-\d+)?$/;
 
 export type LabTexts = Readonly<Record<Language, LabText>>;
 
+/** Returns the name of a lab's text in its folder: `en.md`, or `java.en.md` for its Java form. */
+export function textFileName(lab: Lab, language: Language): string {
+  return lab.in === undefined ? `${language}.md` : `${lab.in}.${language}.md`;
+}
+
 /** `root`: the folder `labs/` of the installed package. `move`: how far the lab's ports have moved. */
 export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, move = 0): Promise<LabTexts> {
   const read = async (language: Language) => {
-    const bytes = await runtime.fs.readFile(`${root}/${lab.id}/${language}.md`);
-    return [language, parseLabText(new TextDecoder().decode(adapted(bytes, lab, move)))] as const;
+    const bytes = await runtime.fs.readFile(`${root}/${lab.id}/${textFileName(lab, language)}`);
+    return [language, parseLabText(new TextDecoder().decode(withMovedPorts(bytes, lab, move)))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
 }
@@ -38,34 +43,31 @@ export async function labFiles(
     const path = `${from}/${name}`;
     const kind = (await fs.stat(path))?.kind;
     if (kind === "directory") for (const each of await fs.list(path)) await add(from, `${name}/${each}`);
-    else if (kind === "file") files.set(movePorts(name, lab, move), adapted(await fs.readFile(path), lab, move));
+    else if (kind === "file") files.set(movePorts(name, lab, move), withMovedPorts(await fs.readFile(path), lab, move));
   };
   const folderOf = (kind: typeof which) => `${root}/${lab[kind] ?? `${lab.id}/${kind}`}`;
   for (const folder of edits === undefined ? [folderOf(which)] : [folderOf("starter"), folderOf(which)])
     for (const name of (await fs.stat(folder)) === null ? [] : await fs.list(folder)) await add(folder, name);
-  for (const edit of edits ?? []) {
-    const text = new TextDecoder().decode(files.get(edit.edit));
-    files.set(edit.edit, new TextEncoder().encode(edited(text, edit)));
-  }
   for (const path of which === "starter" ? (lab.files ?? []) : []) {
     const slash = path.lastIndexOf("/");
     await add(`${root}/${path.slice(0, slash)}`, path.slice(slash + 1));
   }
+  for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
+    const text = new TextDecoder().decode(files.get(edit.edit));
+    files.set(edit.edit, new TextEncoder().encode(edited(text, edit)));
+  }
   return files;
 }
 
-/** Puts in the lab's own words and ports. */
-function adapted(bytes: Uint8Array, lab: Lab, move: number): Uint8Array {
-  if (move === 0 && lab.words === undefined) return bytes;
-  let text = new TextDecoder().decode(bytes);
-  for (const [from, to] of lab.words ?? []) text = text.replaceAll(from, to);
-  return new TextEncoder().encode(movePorts(text, lab, move));
+function withMovedPorts(bytes: Uint8Array, lab: Lab, move: number): Uint8Array {
+  return move === 0 ? bytes : new TextEncoder().encode(movePorts(new TextDecoder().decode(bytes), lab, move));
 }
 
 /** Returns a hash of everything that a student sees of the lab, to tell its versions apart. */
 export async function labContent(runtime: Runtime, root: string, lab: Lab): Promise<string> {
   const hash = createHash("sha256");
-  for (const language of languages) hash.update(await runtime.fs.readFile(`${root}/${lab.id}/${language}.md`));
+  for (const language of languages)
+    hash.update(await runtime.fs.readFile(`${root}/${lab.id}/${textFileName(lab, language)}`));
   for (const which of ["starter", "solution"] as const)
     for (const [name, bytes] of await labFiles(runtime, root, lab, which))
       hash.update(`${which} ${name}\n`).update(bytes);

@@ -46,8 +46,8 @@ interface LabParts<Given extends FolderAsked> {
   readonly java?: Lab;
   /** Absent: the student's programs are in TypeScript. */
   readonly in?: "java";
-  /** Pieces of the lab's texts and files, each with what the student reads instead. They are replaced in this order. */
-  readonly words?: readonly (readonly [from: string | RegExp, to: string])[];
+  /** Changes that fit the shared `files` to this lab's starter. */
+  readonly starterEdits?: readonly EditAct[];
   readonly steps: readonly LabStep<Given>[];
   readonly mistakes: Mistakes;
 }

@@ -8,7 +8,7 @@ import { type ActPlace, Acts } from "./acts.ts";
 import { givenTo, type OpenCluster } from "./asking.ts";
 import type { Act, Asked, Evidence, Lab, LabStep, Mistake } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
-import type { LabTexts } from "./lab-files.ts";
+import { type LabTexts, textFileName } from "./lab-files.ts";
 import { hintsPerStep } from "./session.ts";
 
 export interface StageReport {
@@ -226,20 +226,21 @@ function findMistakeFaults({ steps, mistakes }: Lab): string[] {
   ];
 }
 
-function textFaults({ steps }: Lab, texts: LabTexts | undefined): string[] {
+function textFaults(lab: Lab, texts: LabTexts | undefined): string[] {
   if (texts === undefined) return ["it has no texts"];
+  const { steps } = lab;
   return languages.flatMap((language) => {
+    const file = textFileName(lab, language);
     const { title, goals, steps: told } = texts[language];
     const unknown = [...told.keys()].filter((id) => !steps.some((step) => step.id === id));
     return [
-      ...(title === "" || goals.length === 0 ? [`${language}.md has no title or no goals`] : []),
-      ...unknown.map((id) => `${language}.md tells of a step ${id} that there is not`),
+      ...(title === "" || goals.length === 0 ? [`${file} has no title or no goals`] : []),
+      ...unknown.map((id) => `${file} tells of a step ${id} that there is not`),
       ...steps.flatMap(({ id }) => {
         const text = told.get(id);
-        if (text === undefined || text.title === "" || text.body === "")
-          return [`${language}.md does not tell step ${id}`];
+        if (text === undefined || text.title === "" || text.body === "") return [`${file} does not tell step ${id}`];
         const { length } = text.hints.filter((hint) => hint !== "");
-        return length === hintsPerStep ? [] : [`${language}.md: step ${id} has ${length} hints of ${hintsPerStep}`];
+        return length === hintsPerStep ? [] : [`${file}: step ${id} has ${length} hints of ${hintsPerStep}`];
       }),
     ];
   });

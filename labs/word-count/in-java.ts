@@ -1,5 +1,5 @@
 /** What differs when lab 2 is done in Java. Each repair builds on the one before, since Java workers are slow to start. */
-import { type Act, type JavaParts, javaEdit, javaFile, mavenBuild } from "../engine/index.ts";
+import { type Act, type JavaParts, javaEdit, mavenBuild } from "../engine/index.ts";
 
 const program = ["submit", "target/word-count.jar", "org.example.WordCountTopology"];
 const kill: Act = ["kill", "wordcount2", "-w", "0"];
@@ -32,18 +32,6 @@ const oneCounter = javaEdit("WordCountTopology", "new WordCountBolt(), 2)", "new
 export const wordCountInJava: JavaParts = {
   files: ["word-count/text/sample.txt"],
   edits: [once, ...together, ...acked],
-  words: [
-    ["storm-lab submit driver.ts cluster --input", `${mavenBuild.shell}\n    storm-lab ${program.join(" ")}`],
-    ["`driver.ts` sets the spout with", "The spout has"],
-    ["topology.ts", javaFile("WordCountTopology")],
-    ["read-file-spout.ts", javaFile("ReadFileSpout")],
-    ["split-bolt.ts", javaFile("SplitBolt")],
-    ["word-count-bolt.ts", javaFile("WordCountBolt")],
-    ["then kill and submit", "then kill, build and submit"],
-    ["重新提交", "重新构建并提交"],
-    ["context.thisTaskIndex", "context.getThisTaskIndex()"],
-    ['["word"]', 'new org.apache.storm.tuple.Fields("word")'],
-  ],
   mistakes: {
     missing: [
       { name: "names a file that exists", acts: [mavenBuild, submit], fails: /without an error$/, undo: [kill] },

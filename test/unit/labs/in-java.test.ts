@@ -1,6 +1,5 @@
 /** Tests the labs in Java as far as that needs no Java: their texts, and what the checks make of a Java worker's log. */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { type LabCluster, labFiles, readLabTexts } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
@@ -13,13 +12,24 @@ const inJava = (id: string) => must(labTable.find((lab) => lab.id === id)?.java,
 
 for (const lab of [inJava("word-count"), inJava("drpc")])
   describe(`${lab.id} in Java`, () => {
-    it("replaces only words that its texts have", async () => {
-      const paths = [`${lab.id}/en.md`, `${lab.id}/zh.md`, "projects/java/pom.xml"];
-      const written = (await Promise.all(paths.map((path) => readFile(`${root}/${path}`, "utf8")))).join();
-      assert.deepEqual(
-        lab.words?.filter(([from]) => written.replaceAll(from, "") === written),
-        [],
+    it("has the steps of the TypeScript form in its texts, in the same order", async () => {
+      const original = await readLabTexts(
+        runtime,
+        root,
+        must(
+          labTable.find(({ id }) => id === lab.id),
+          lab.id,
+        ),
       );
+      for (const { steps } of Object.values(await readLabTexts(runtime, root, lab)))
+        assert.deepEqual([...steps.keys()], [...original.en.steps.keys()]);
+    });
+
+    it("builds the jar that its texts name", async () => {
+      const pom = new TextDecoder().decode((await labFiles(runtime, root, lab, "starter")).get("pom.xml"));
+      const jar = `target/${/<artifactId>(.*?)</.exec(pom)?.[1]}.jar`;
+      for (const { steps } of Object.values(await readLabTexts(runtime, root, lab)))
+        assert.deepEqual(new Set(JSON.stringify([...steps]).match(/target\/[\w-]+\.jar/g)), new Set([jar]));
     });
 
     it("names only files that the student has", async () => {
