@@ -1,5 +1,6 @@
 /** The errors that a database can cause, in words for people. */
 
+import type { Text } from "../../../language/index.ts";
 import { exitCodes, messageOf, StormLabError } from "../../errors.ts";
 
 /** How long a call waits for a database that is away or held: less than a tuple's timeout, more than a restart of a server. */
@@ -40,17 +41,27 @@ export function databaseAway(shown: string, cause: unknown): StormLabError {
 }
 
 export function databaseRefused(shown: string, cause: unknown): StormLabError {
+  return createRefusal(shown, cause, {
+    why: {
+      en: "The message comes from the database, for example about a wrong password, a full disk or a wrong file.",
+      zh: "这是数据库自己的说明：密码错误、磁盘已满、文件不是数据库等。",
+    },
+    hint: { en: "Correct what the message names.", zh: "修复它所说的问题。" },
+  });
+}
+
+function createRefusal(
+  shown: string,
+  cause: unknown,
+  advice: { readonly why: Text; readonly hint: Text },
+): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-REFUSED",
     what: {
       en: `The database ${shown} refuses: ${messageOf(cause)}`,
       zh: `数据库 ${shown} 拒绝了：${messageOf(cause)}`,
     },
-    why: {
-      en: "The message comes from the database, for example about a wrong password, a full disk or a wrong file.",
-      zh: "这是数据库自己的说明：密码错误、磁盘已满、文件不是数据库等。",
-    },
-    hint: { en: "Correct what the message names.", zh: "修复它所说的问题。" },
+    ...advice,
     cause,
   });
 }
@@ -90,12 +101,7 @@ export function databaseIsReplica(shown: string, cause: unknown): StormLabError 
 }
 
 export function databaseFenceRefused(shown: string, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-DATABASE-REFUSED",
-    what: {
-      en: `The database ${shown} refuses: ${messageOf(cause)}`,
-      zh: `数据库 ${shown} 拒绝了：${messageOf(cause)}`,
-    },
+  return createRefusal(shown, cause, {
     why: {
       en: "The user lacks a right. A write to KEY also uses a short-lived key KEY:fence:…, so that a lost write cannot arrive late.",
       zh: "这个用户缺少权限。写入 KEY 时还会用到临时的 KEY:fence:…，以免丢失的写入迟到。",
@@ -104,7 +110,6 @@ export function databaseFenceRefused(shown: string, cause: unknown): StormLabErr
       en: "Give the user +@transaction +set +del, and key patterns that cover its keys and end in *.",
       zh: "给这个用户加上 +@transaction +set +del，以及覆盖它的 key 并以 * 结尾的 key 模式。",
     },
-    cause,
   });
 }
 
