@@ -15,20 +15,20 @@ export async function moveToHost(
   host: string,
 ): Promise<boolean> {
   const nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
-  const isMoving = async () => {
-    const { status } = await nimbus.calls.getTopologySummary({ id: topologyId }, { timeoutMs });
+  const fetchState = async () => {
+    const { name, status } = await nimbus.calls.getTopologySummary({ id: topologyId }, { timeoutMs });
     const stored = JSON.parse(await nimbus.calls.getTopologyConf({ id: topologyId }, { timeoutMs }));
-    return status === "REBALANCING" || stored[topologyHostKey] != null;
+    return { name, isMoving: status === "REBALANCING" || stored[topologyHostKey] != null };
   };
   try {
-    if (await isMoving()) return true;
-    const { name } = await nimbus.calls.getTopologySummary({ id: topologyId }, { timeoutMs });
+    const { name, isMoving } = await fetchState();
+    if (isMoving) return true;
     const options = { wait_secs: 0, topology_conf_overrides: JSON.stringify({ [topologyHostKey]: host }) };
     await nimbus.calls.rebalance({ name, options }, { timeoutMs });
     return true;
   } catch (error) {
     // Another worker may have asked at the same moment.
-    if (await isMoving().catch(() => false)) return true;
+    if ((await fetchState().catch(() => null))?.isMoving) return true;
     runtime.log.warn(`Could not ask nimbus to move the topology to ${host}: ${messageOf(error)}`);
     return false;
   } finally {
