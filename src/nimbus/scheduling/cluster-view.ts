@@ -104,11 +104,12 @@ export function snapshotOf(
     const dead = executors.filter((executor) => !alive.has(String(executor)));
     if (dead.length > 0) deadExecutors.set(id, dead);
   }
+  const withoutJava = new Set([...view.supervisors].flatMap(([id, info]) => (runsJava(info) ? [] : [id])));
   return {
     supervisors: [...view.supervisors].map(([id, info]) => supervisorDetails(id, info, view.untouchable)),
     topologies: view.topologies.map((topology) => ({
       ...topologyDetails(topology),
-      ...findClosedNodes(topology.shape, view.supervisors),
+      ...findClosedNodes(topology.shape, view.supervisors, withoutJava),
     })),
     assignments,
     deadExecutors,
@@ -119,12 +120,12 @@ export function snapshotOf(
 function findClosedNodes(
   { conf, isJava }: TopologyShape,
   supervisors: ReadonlyMap<string, SupervisorInfo>,
+  withoutJava: ReadonlySet<string>,
 ): Pick<TopologyDetails, "closedNodes"> {
   const host = conf[topologyHostKey];
-  if (!isJava && typeof host !== "string") return {};
-  const isClosed = (info: SupervisorInfo) =>
-    (isJava && !runsJava(info)) || (typeof host === "string" && info.hostname !== host);
-  return { closedNodes: new Set([...supervisors].flatMap(([id, info]) => (isClosed(info) ? [id] : []))) };
+  if (typeof host !== "string") return isJava ? { closedNodes: withoutJava } : {};
+  const closed = [...supervisors].filter(([id, info]) => info.hostname !== host || (isJava && withoutJava.has(id)));
+  return { closedNodes: new Set(closed.map(([id]) => id)) };
 }
 
 /** Returns the workers of an assignment, each with its executors. */
