@@ -5,6 +5,7 @@ export { requireFilesHost } from "./files/files-host.ts";
 export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } from "./files/found-files.ts";
 export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
+export { reopenFile } from "./files/reopen-file.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/followed-topics.ts";
 export type { IsolationLevel } from "./kafka/kafka-reader.ts";
 export { type KafkaLag, kafkaLag } from "./kafka/offset-lag.ts";

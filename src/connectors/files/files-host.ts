@@ -1,8 +1,7 @@
 /** Notices that a task has moved to a host that does not have the files it was reading. */
 import { isSameMachine, requireDataHost, type SystemContext } from "../../topology/index.ts";
 import type { Offset } from "./file-offsets.ts";
-import { findRenamed, openFound } from "./found-files.ts";
-import { markAt } from "./lines.ts";
+import { reopenFile } from "./reopen-file.ts";
 
 /**
  * `offsets`: by inode. At least one file that another host has read must be here, as in a shared folder. A copy is not the same
@@ -18,15 +17,11 @@ export async function requireFilesHost(context: SystemContext, offsets: Readonly
 }
 
 async function hasAny(fs: SystemContext["runtime"]["fs"], files: readonly [string, Offset][]): Promise<boolean> {
-  for (const [inode, { path, position, mark }] of files) {
-    const found = await findRenamed(fs, path, inode);
-    const handle = found === undefined ? null : await openFound(fs, found);
+  for (const [inode, offset] of files) {
+    const handle = await reopenFile(fs, { ...offset, inode });
     if (handle === null) continue;
-    try {
-      if ((await markAt(handle, position)) === mark) return true;
-    } finally {
-      await handle.close();
-    }
+    await handle.close();
+    return true;
   }
   return false;
 }

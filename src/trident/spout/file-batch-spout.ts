@@ -1,14 +1,6 @@
 /** Emits the lines of files in batches. A replayed batch has the same lines, so each line counts once. */
 import { resolve } from "node:path";
-import {
-  FileOffsets,
-  findRenamed,
-  type Line,
-  markAt,
-  openFound,
-  readLines,
-  requireFilesHost,
-} from "../../connectors/index.ts";
+import { FileOffsets, type Line, readLines, reopenFile, requireFilesHost } from "../../connectors/index.ts";
 import {
   type Conf,
   type FieldList,
@@ -75,14 +67,10 @@ async function emitRange(context: SystemContext, range: FileRange, collector: Tr
 
 /** Returns null when the lines are no longer there. */
 async function linesOf(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
-  const renamed = async () => {
-    const found = await findRenamed(fs, range.path, range.inode);
-    return found === undefined ? null : openFound(fs, found);
-  };
-  const file = (await openFound(fs, range)) ?? (await renamed());
+  const file = await reopenFile(fs, { ...range, position: range.to });
   if (file === null) return null;
   try {
-    return (await markAt(file, range.to)) === range.mark ? await readLines(file, range.from, range.to) : null;
+    return await readLines(file, range.from, range.to);
   } finally {
     await file.close();
   }
