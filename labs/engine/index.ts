@@ -4,7 +4,7 @@ export { pause } from "../../src/base/index.ts";
 export { translateScheduling } from "../../src/language/index.ts";
 export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
-export { type JavaParts, javaEdit, javaFile, mavenBuild, withJava } from "./java-lab.ts";
+export { type JavaParts, javaEdit, mavenBuild, withJava } from "./java-lab.ts";
 export type {
   Act,
   Asked,
