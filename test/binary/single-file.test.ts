@@ -37,7 +37,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.deepEqual(readdirSync(place.join("tmp")), [], "the file of ZeroMQ's native part is gone");
   });
 
-  it("lays down the files that are read by path once, where nobody else can write", async () => {
+  it("unpacks its bundled files once, into a folder that no other user can write to", async () => {
     await using place = await bareMachine();
     const folder = place.join("home", ".cache", "storm-lab");
     for (let time = 0; time < 2; time++) {
@@ -56,7 +56,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.match(nowhere.stderr, /SL-PACKAGE-UNPACK/);
   });
 
-  it("is the Node of a program that it runs, and of that program's children", async () => {
+  it("acts as Node for a program that it runs, and for that program's child processes", async () => {
     await using place = await bareMachine();
     writeFileSync(
       place.join("parent.ts"),
@@ -74,7 +74,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.equal(run.stdout, "true TopologyBuilder storm\n");
   });
 
-  it("tells its version at once, and the same as when all of it is loaded", async () => {
+  it("prints the same version on the --version fast path as when it is fully loaded", async () => {
     await using place = await bareMachine();
     await using short = start(place, ["--version"]);
     await short.assertExit(0, timeouts.command);
@@ -83,14 +83,14 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.equal(short.stdout, whole.stdout);
   });
 
-  it("says that a bundle of it is needless", async () => {
+  it("refuses bundle export with SL-BUNDLE-NEEDLESS", async () => {
     await using place = await bareMachine();
     await using run = start(place, ["bundle", "export", "x.tar.gz"]);
     await run.assertExit(2, timeouts.command);
     assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
   });
 
-  it("is the same for the same sources, and not too large for a slow network", async () => {
+  it("builds reproducibly from the same sources, and is at most 150 MB", async () => {
     await using place = await temporaryDirectory();
     const again = place.join("again");
     const words = [join(repositoryRoot, "scripts", "binary.ts"), "--output", again];
@@ -100,7 +100,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     assert.ok(statSync(again).size <= 150 * megabyte, `${statSync(again).size} bytes`);
   });
 
-  it("is made for the other processor too, with the same inside", async () => {
+  it("can be built for the other architecture, with the same start script and bundled text", async () => {
     const [other, machine] = process.arch === "x64" ? ["arm64", elfMachines.arm64] : ["x64", elfMachines.x64];
     await using place = await temporaryDirectory();
     const words = [join(repositoryRoot, "scripts", "binary.ts"), "--arch", other, "--output", place.join("other")];

@@ -5,8 +5,8 @@ import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { startProcess, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
 
-describe("a bundle for a class room without a network", () => {
-  it("is exported, checked, imported, and counts words from there", async () => {
+describe("a bundle for a classroom without a network", () => {
+  it("is exported, verified and imported, and the imported copy runs a word count", async () => {
     await using directory = await temporaryDirectory();
     const cwd = directory.path;
     // The cluster of this file runs one of Apache's programs, which is installed here already.
@@ -64,7 +64,7 @@ describe("a bundle for a class room without a network", () => {
 
   const skip =
     process.env.STORM_LAB_INSTALL === "1" ? false : "downloads a Node: npm run ci:full, or set STORM_LAB_INSTALL=1";
-  it("has the Node of another system, and not that of this one", { skip }, async () => {
+  it("contains only the target platform's Node when it is exported with --for", { skip }, async () => {
     await using directory = await temporaryDirectory();
     const place = { cwd: directory.path, env: { STORM_LAB_HOME: directory.join("home") } };
     await using exporting = startStormLab(["bundle", "export", "mac.tar.gz", "--for", "darwin-arm64"], place);

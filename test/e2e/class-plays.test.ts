@@ -89,8 +89,8 @@ async function playStep(players: readonly Player[], step: (typeof wordCount.step
   );
 }
 
-describe("a class that plays a lab", () => {
-  it("shows three students going through the word count on a real cluster, and has a fault for who agreed", async () => {
+describe("a class that works through a lab", () => {
+  it("shows three students finishing the word count on the board, and injects faults only on opt-in", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await using serve = lab.start([

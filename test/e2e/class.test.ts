@@ -82,8 +82,8 @@ async function shout(): Promise<void> {
   await deadline(closed, timeouts.process, "the rude connection to be closed");
 }
 
-describe("a class room", () => {
-  it("keeps the board of 60 students true over a killed server, and counts nothing twice", async () => {
+describe("the class server", () => {
+  it("keeps the board of 60 students correct across a kill and restart, and counts nothing twice", async () => {
     const first = await served();
     const desks = await Promise.all(Array.from({ length: students }, (_, number) => deskOf(number, first.word)));
     const lab = "five-minutes";
@@ -115,7 +115,7 @@ describe("a class room", () => {
     await second.process.assertExit(130, timeouts.process);
   });
 
-  it("hears of a student's commands, killed ones too, and forgets who wants it", async () => {
+  it("records a student's commands, even killed ones, and deletes the student's data on request", async () => {
     const { process, word } = await served();
     await using _server = process;
     await shout();
@@ -149,7 +149,7 @@ describe("a class room", () => {
     assert.match(data.stderr, /SL-CLASS-NONE/);
   });
 
-  it("forgets this class and the earlier ones, but only when it may", async () => {
+  it("has current and earlier classes deleted by class forget, only with --yes and when it is stopped", async () => {
     const refused = async (exitCode: number, ...words: string[]) => {
       await using command = stormLab("tidy", "class", "forget", ...words);
       await command.assertExit(exitCode, timeouts.process);

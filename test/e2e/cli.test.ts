@@ -14,7 +14,7 @@ describe("the command in a shell", () => {
     assert.equal(child.stderr, "");
   });
 
-  it("ends quietly when its reader has read enough", async () => {
+  it("exits quietly when the reader closes the pipe early", async () => {
     const script = `"$@" explain --output json; for i in 1 2 3; do "$@" explain || exit 9; done`;
     const args = ["-c", `(${script}) | head -c 10`, "bash", ...stormLabWords()];
     await using child = startProcess("bash", args, { env: plain });
@@ -32,7 +32,7 @@ describe("the command in a shell", () => {
     assert.match(explaining.stdout, /^SL-USAGE\n\n/);
   });
 
-  it("hints at commands as they were typed: by npx", async () => {
+  it("prefixes the commands in its hints with npx when it is run by npx", async () => {
     await using child = startStormLab(["explain", "SL-NONE"], { env: { ...plain, npm_command: "exec" } });
     await child.assertExit(2, timeouts.process);
     assert.match(child.stderr, /try {2}npx storm-lab explain /);
@@ -47,7 +47,7 @@ describe("the command in a shell", () => {
     assert.match(verbose.stderr, /src\/cli\/commands\/explain\.ts:\d+/);
   });
 
-  it("has colours only where they are wanted", async () => {
+  it("prints no colours into a pipe unless FORCE_COLOR is set, and honours --no-color and --ascii", async () => {
     const startOfColour = "\u001b[";
     const error = async (args: readonly string[], env: Record<string, string | undefined>): Promise<string> => {
       await using child = startStormLab(["explain", "SL-NONE", ...args], { env: { ...plain, ...env } });
@@ -66,7 +66,7 @@ describe("a command that runs until it is stopped", () => {
     ["SIGINT", 130],
     ["SIGTERM", 143],
   ] as const) {
-    it(`answers ${signal} by stopping in good order, with code ${code}`, async () => {
+    it(`shuts down gracefully on ${signal}, with exit code ${code}`, async () => {
       await using dir = await temporaryDirectory();
       writeFileSync(dir.join("zoo.cfg"), `tickTime=500\ndataDir=${dir.join("data")}\nclientPort=0\n`);
       await using child = startStormLab(["zookeeper", "--config", dir.join("zoo.cfg")], { env: plain });

@@ -11,7 +11,7 @@ import { takesOver } from "./nimbus-take-over.ts";
 import { commandsAskWhich } from "./which-cluster.ts";
 
 describe("a cluster", { concurrency: 2 }, () => {
-  it("comes up, is well, changes nothing the second time, and goes without a trace", async () => {
+  it("starts healthy, is unchanged by a second up, and is fully removed by down", async () => {
     await using lab = await clusterHome();
     const text = await lab.up();
     assert.match(text, /^create the cluster classroom\n/);
@@ -77,7 +77,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["zk", "get", "/kept", "--server", server]), /yes/);
   });
 
-  it("shares a ZooKeeper that runs already, and leaves it as it was", async () => {
+  it("can use an existing ZooKeeper, and removes only its own znodes on down", async () => {
     await using lab = await clusterHome();
     const servers = lab.directory.join("servers.yaml");
     await writeFile(servers, "name: servers\nzookeeper: { servers: 1 }\nsupervisors: { count: 0 }\nui: { count: 0 }\n");
@@ -99,7 +99,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["status", "--cluster", "servers", "--exit-code"]), /✓ nimbus/);
   });
 
-  it("takes nobody's process for its own after a restart of the machine", async () => {
+  it("does not mistake a process with a reused pid for its own after a reboot", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await lab.killAll();
@@ -134,7 +134,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["pause", "node9"], 2), /SL-CLUSTER-TARGET .*node9/);
   });
 
-  it("grows and shrinks, moving nothing that stays", async () => {
+  it("scales supervisors up without restarting nimbus, and down after confirmation", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const nimbus = await lab.pidOf("nimbus1");
@@ -149,7 +149,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["scale", "supervisors"], 2), /SL-COMMAND-VALUE/);
   });
 
-  it("has one file, which up, scale and reload read and write", async () => {
+  it("has one cluster.yaml, which up, scale and reload read and write", async () => {
     await using lab = await clusterHome();
     const file = lab.directory.join("cluster.yaml");
     await lab.run(["init", "--yes", "--zookeeper", "1", "--supervisors", "1", "--ui", "0", "--drpc", "0"]);
@@ -173,7 +173,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await lab.run(["up", "--dry-run"]), /rewrite .*classroom\/cluster\.yaml\n/);
   });
 
-  it("is started and stopped by its own scripts, which the planner understands", async () => {
+  it("is stopped and started by stop-all.sh and start-all.sh, and up recognises those processes", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const ids = (await lab.processes()).map(({ id }) => id);
@@ -194,7 +194,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} runs already$`, "m"));
   });
 
-  it("stands beside another one", async () => {
+  it("runs alongside a second cluster, and stays healthy when that one is removed", async () => {
     await using lab = await clusterHome();
     await lab.up("--cluster", "one", "--supervisors", "1", "--zookeeper", "1");
     await lab.up("--cluster", "two", "--supervisors", "1", "--zookeeper", "1");
@@ -207,7 +207,7 @@ describe("a cluster", { concurrency: 2 }, () => {
 });
 
 describe("faults of a cluster", () => {
-  it("are made, listed and undone", async () => {
+  it("are injected, listed and healed", async () => {
     await using lab = await clusterHome();
     await lab.up();
     assert.match(
@@ -232,8 +232,8 @@ describe("faults of a cluster", () => {
   });
 });
 
-describe("up says what is in its way", { concurrency: 2 }, () => {
-  it("a taken port, and leaves nothing behind", async () => {
+describe("a failing up", { concurrency: 2 }, () => {
+  it("reports a port in use, and leaves nothing behind", async () => {
     await using lab = await clusterHome();
     const first = await freeBlock();
     await using _blocker = await listenOn("127.0.0.1", first + 31);
@@ -242,7 +242,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
     assert.equal(existsSync(lab.folder()), false);
   });
 
-  it("a cluster file that was cut off, with its line", async () => {
+  it("reports a truncated or invalid cluster file, with the line number", async () => {
     await using lab = await clusterHome();
     for (const [text, expected] of [
       [
@@ -259,7 +259,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
     assert.match(await lab.run(["up", "--file", "no.yaml"], 2), /SL-CLUSTER-FILE-MISSING .*no\.yaml/);
   });
 
-  it("a folder that cannot be one", async () => {
+  it("reports a file at the path of the clusters folder", async () => {
     await using lab = await clusterHome();
     await mkdir(lab.home);
     await writeFile(`${lab.home}/clusters`, "a file");
@@ -270,7 +270,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
     await rm(`${lab.home}/clusters`);
   });
 
-  it("another up at work on the cluster", async () => {
+  it("reports SL-CLUSTER-BUSY while another up is working on the cluster", async () => {
     await using lab = await clusterHome();
     await using first = lab.start(["up", "--ports", "free"]);
     await first.line(/create the cluster/, timeouts.command);
@@ -282,7 +282,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
     await lab.processes();
   });
 
-  it("a daemon that cannot run, in its own words", async () => {
+  it("reports the error of a daemon that cannot start, and keeps its log with --retain", async () => {
     await using lab = await clusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, "storm:\n  nimbus.thrift.threads: none\n");
@@ -297,7 +297,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
     await lab.processes();
   });
 
-  it("an interruption, after which everything is as before", async () => {
+  it("exits with 130 on Ctrl-C, and leaves no cluster folder behind", async () => {
     await using lab = await clusterHome();
     await using up = lab.start(["up", "--ports", "free"]);
     await up.line(/start zookeeper1/, timeouts.cluster);
@@ -311,7 +311,7 @@ describe("up says what is in its way", { concurrency: 2 }, () => {
 });
 
 describe("down and init", { concurrency: 2 }, () => {
-  it("down asks first, and without a terminal refuses", async () => {
+  it("down requires confirmation without a terminal, and keeps the folder with --keep-data", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     assert.match(await lab.run(["down"], 2), /SL-CONFIRM/);
@@ -321,7 +321,7 @@ describe("down and init", { concurrency: 2 }, () => {
     assert.match(await lab.run(["down", "--cluster", "other", "--yes"], 4), /SL-CLUSTER-NONE/);
   });
 
-  it("down and up ask on a terminal before anything that is there goes", async () => {
+  it("down and up ask for confirmation on a terminal before they stop or remove anything", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     const before = await lab.processes();
@@ -333,7 +333,7 @@ describe("down and init", { concurrency: 2 }, () => {
     await lab.assertNoneLeft();
   });
 
-  it("init writes a file that up takes, and overwrites none", async () => {
+  it("init writes a file that up accepts, and never overwrites an existing one", async () => {
     await using lab = await clusterHome();
     await lab.run(["init", "--non-interactive", "--name", "mine", "--nodes", "2"]);
     assert.match(await readFile(lab.directory.join("cluster.yaml"), "utf8"), /^name: mine$/m);

@@ -9,7 +9,9 @@ import { kinds } from "./strikes.ts";
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 30);
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
-test("every sentence is acked, whatever is killed", { timeout: seconds * 2000 + timeouts.job }, async (context) => {
+test("every sentence is acked while the cluster's processes are killed", {
+  timeout: seconds * 2000 + timeouts.job,
+}, async (context) => {
   await using lab = await clusterHome();
   await lab.up();
   await acksUnderKills(context, { lab, seconds, kinds, submit: (args) => lab.run(["submit", topology, ...args]) });

@@ -33,7 +33,7 @@ const isThere = (shell: string): boolean => spawnSync(shell, ["-c", "exit 0"]).s
 
 for (const shell of shells) {
   describe(`completion in ${shell}`, { skip: isThere(shell) ? false : `${shell} is not installed` }, () => {
-    it("offers commands, options, choices, files and what is there", async () => {
+    it("offers commands, options, choices, files, and existing clusters and nodes", async () => {
       await using directory = await temporaryDirectory();
       mkdirSync(directory.join("home/clusters/blue/node2"), { recursive: true });
       mkdirSync(directory.join("home/clusters/blue/run"));
@@ -55,7 +55,7 @@ for (const shell of shells) {
 }
 
 describe("completion beside a running cluster", () => {
-  it("offers the topologies that its nimbus has, in each shell that is here", async () => {
+  it("offers the topologies that nimbus lists, in each installed shell", async () => {
     await using cluster = await clusterHome();
     await cluster.up("--zookeeper", "1", "--supervisors", "1");
     const file = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");

@@ -68,7 +68,7 @@ describe("storm-lab component", () => {
 
   const start = (...args: string[]) => ComponentUnderTest.start(args, folder.path);
 
-  it("takes its words as one argument, as Storm passes them, and logs what the component prints", async () => {
+  it("accepts its args as one string, as Storm passes them, and logs what the component prints", async () => {
     await using component = await start("component my code/topology.ts#count");
     component.word("-5", "storm");
     const log = (msg: string) => ({ command: "log", msg, level: 2 });
@@ -81,7 +81,7 @@ describe("storm-lab component", () => {
     assert.equal(component.stderr, "loading\n");
   });
 
-  it("gives the topology's function the words behind it", async () => {
+  it("passes the remaining args to the topology's function", async () => {
     await using component = await start("component", "my code/topology.ts#count", "--first", "41");
     component.word("1", "storm");
     assert.deepEqual((await component.messages(2))[1]?.tuple, ["STORM", 42]);
@@ -100,7 +100,7 @@ describe("storm-lab component", () => {
     ],
     ["exit", "SL-WORKER-DIED", /ended the process with exit code 0.*\n {4}at Count\.execute .*topology\.ts:21:\d+/],
   ] as const) {
-    it(`tells the worker, and its log, of the author's line: ${word}`, async () => {
+    it(`reports an error with its line in user code to the worker and on stderr: ${word}`, async () => {
       await using component = await start("component", "my code/topology.ts#count");
       component.word("1", word);
       assert.equal(await component.exitCode(), 11);
@@ -110,7 +110,7 @@ describe("storm-lab component", () => {
     });
   }
 
-  it("makes a topology that was unpacked as its submit did", async () => {
+  it("builds an unpacked topology with the args of its submit, and names the original file in errors", async () => {
     const path = folder.join("my code", "topology.ts");
     const [packed] = await pack(path, ["--first", "9"]);
     await unpackCode(runtime.fs, packed?.archive ?? new Uint8Array(), folder.join("stormdist"));
@@ -129,14 +129,14 @@ describe("storm-lab component", () => {
     assert.match(component.stderr, new RegExp(`${folder.path}/my%20code/topology.ts:25`));
   });
 
-  it("gives its place to a component that is another program", async () => {
+  it("hands its stdin and stdout over to a component that is an external program", async () => {
     await using component = await start("component", "my code/topology.ts#foreign");
     await eventually(() => component.said[0], timeouts.process, "the other program's words");
     assert.match(String(component.said[0]), /^1\d{3}$/, "it has read the handshake");
     assert.equal(await component.end(), 0);
   });
 
-  it("tells the worker, too, why the component cannot be loaded", async () => {
+  it("reports to the worker and on stderr why the component cannot be loaded", async () => {
     await using component = await start("component", "my code/topology.ts#cuont");
     assert.equal(await component.exitCode(), 2);
     assert.match(
@@ -154,7 +154,7 @@ describe("storm-lab component", () => {
     [["my code/topology.ts"], "SL-COMMAND-VALUE", /must be FILE#ID/],
     [["my code/topology.ts#count"], "SL-COMPONENT-ALONE", /storm-lab local/],
   ] as const) {
-    it(`says to a person what is wrong with ${words.join(" ")}, and nothing else`, async () => {
+    it(`prints an error on stderr, and nothing on stdout, for ${words.join(" ")}`, async () => {
       await using run = startStormLab(["component", ...words], { cwd: folder.path });
       await run.assertExit(2, timeouts.process);
       assert.match(run.stderr, new RegExp(code));
@@ -163,7 +163,7 @@ describe("storm-lab component", () => {
     });
   }
 
-  it("does not wait for messages from a keyboard", async () => {
+  it("exits with SL-COMPONENT-ALONE when stdin is a terminal", async () => {
     const command = [...stormLabWords(), "component", "my code/topology.ts#count"].map((word) => `'${word}'`).join(" ");
     // Gives it a terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });

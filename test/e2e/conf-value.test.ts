@@ -23,7 +23,7 @@ describe("storm-lab localconfvalue", () => {
     }
   });
 
-  it("names the line of what is wrong, and the key that was meant", async () => {
+  it("reports the line of a syntax error, and suggests the right key for a misspelt one", async () => {
     await using directory = await temporaryDirectory();
     const file = directory.join("storm.yaml");
     await writeFile(file, "# mine\nnimbus.thrift.port:6627\nui.port: 1\n");

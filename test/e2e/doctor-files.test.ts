@@ -61,8 +61,8 @@ async function openSession(port: number): Promise<Socket> {
   return socket;
 }
 
-describe("the doctor of files", () => {
-  it("finds that zoo.cfg was never made, makes it, and is content once its server runs", async () => {
+describe("the doctor's checks of configuration files", () => {
+  it("detect and create a missing zoo.cfg, and find nothing once its server runs", async () => {
     await using directory = await temporaryDirectory();
     const zooKeeper = await ZooKeeperProcess.prepare(directory, ["maxClientCnxns=20", "4lw.commands.whitelist=*"]);
     await rename(zooKeeper.config, directory.join("zoo_sample.cfg"));
@@ -88,7 +88,7 @@ describe("the doctor of files", () => {
     );
   });
 
-  it("knows the mistakes of three servers on one machine, and which number each of them has", async () => {
+  it("detect myid and zoo.cfg mistakes of three servers on one machine, and write the missing myid files", async () => {
     await using directory = await temporaryDirectory();
     const root = directory.path;
     const ports = await freePorts(9);
@@ -114,7 +114,7 @@ describe("the doctor of files", () => {
     assert.deepEqual((await codesOf(first)).sort(), ["ZK-ABSENT", "ZK-HOST", "ZK-PEER"]);
   });
 
-  it("tells which cluster cannot be read, and goes on", async () => {
+  it("report an unreadable cluster.yaml, and continue with the other checks", async () => {
     await using directory = await temporaryDirectory();
     await mkdir(directory.join("clusters", "bad"), { recursive: true });
     await writeFile(directory.join("clusters", "bad", "cluster.yaml"), "supervisors: many\n");
@@ -130,7 +130,7 @@ describe("the doctor of files", () => {
     assert.match(what("TEMP") ?? "", /\/no\/such\/folder/);
   });
 
-  it("reads a storm.yaml, and asks the ZooKeeper that it names", async () => {
+  it("validate a storm.yaml, and query the ZooKeeper that it names", async () => {
     await using directory = await temporaryDirectory();
     const zooKeeper = await ZooKeeperProcess.prepare(directory);
     const file = directory.join("storm.yaml");

@@ -50,7 +50,7 @@ describe("storm-lab doctor multilang", () => {
     [["none.py"], 2, /SL-FILE-MISSING/],
     [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE --tuple is "a"/],
   ] as const) {
-    it(`ends with ${exitCode} for ${words.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
+    it(`exits with ${exitCode} for ${words.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
       const env = { NO_COLOR: "1", LANG: "C" };
       await using run = startStormLab(["doctor", "multilang", ...words], { cwd: folder.path, env });
       await run.assertExit(exitCode, timeouts.command);
@@ -58,7 +58,7 @@ describe("storm-lab doctor multilang", () => {
     });
   }
 
-  it("tells programs what it found", async () => {
+  it("prints its findings as JSON with --output json", async () => {
     await using run = startStormLab(["doctor", "multilang", "good", "--output", "json"], { cwd: folder.path });
     await run.assertExit(0, timeouts.command);
     assert.deepEqual(JSON.parse(run.stdout), { role: "bolt", emitted: [[28]], findings: [] });

@@ -56,8 +56,8 @@ const wanted = [
   "WORKER-LOOP",
 ];
 
-describe("the doctor of topologies", () => {
-  it("finds what their authors did wrong, and calls that nobody takes", async () => {
+describe("the doctor's checks of topologies", () => {
+  it("find mistakes in user code, and DRPC calls that no topology serves", async () => {
     await using lab = await clusterHome();
     await writeFile(lab.directory.join("small.yaml"), "name: classroom\nsupervisors: { count: 1, slots: 2 }\n");
     await lab.up("--file", "small.yaml", "--zookeeper", "1");

@@ -9,8 +9,8 @@ import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
 import { findingsOf, type Told } from "./doctor-answers.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
-describe("the doctor of a real cluster", () => {
-  it("finds nothing wrong with a healthy one, and each fault with its cause, place and cure", async () => {
+describe("the doctor on a real cluster", () => {
+  it("finds nothing on a healthy cluster, and reports each fault with its cause, location and fix", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await lab.untilAllServe();

@@ -32,8 +32,8 @@ function argsOf(number: number): string {
   return number % 3 === 0 ? `${number} größe-字-😀` : `${number}`;
 }
 
-describe("calls", () => {
-  it("each get their own answer, whoever is killed", async (context) => {
+describe("DRPC calls", () => {
+  it("each get their own result while servers are killed and topologies disconnect", async (context) => {
     await using folder = await temporaryDirectory();
     const servers = await Promise.all([serverOf(folder), serverOf(folder)]);
     await using _all = {
@@ -64,7 +64,7 @@ describe("calls", () => {
     context.diagnostic(`${callCount} calls, each with its own answer; a server was killed ${kills} times`);
   });
 
-  it("wait by the ten thousand, and are all answered when somebody comes", async () => {
+  it("queue up to 10,000 at once, and are all answered when a topology connects", async () => {
     await using folder = await temporaryDirectory();
     await using child = startDRPCProcess(folder, freePorts);
     const { port, invocationsPort } = await child.ports;
@@ -86,7 +86,7 @@ describe("calls", () => {
     assert.ok(probe !== answers);
   });
 
-  it("and results may have a million bytes", async () => {
+  it("carry args and results of a million bytes", async () => {
     await using folder = await temporaryDirectory();
     await using child = startDRPCProcess(folder, freePorts);
     const { port, invocationsPort } = await child.ports;

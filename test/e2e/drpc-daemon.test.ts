@@ -10,7 +10,7 @@ import { runtime } from "./zookeeper-process.ts";
 const host = "127.0.0.1";
 const functionName = "exclamation";
 
-it("serves clients and topologies without a cluster, and tells them when it is stopped", async () => {
+it("the DRPC daemon serves clients and topologies without a cluster, and fails pending calls on SIGTERM", async () => {
   await using folder = await temporaryDirectory();
   await using child = startDRPCProcess(folder, freePorts);
   const { port, invocationsPort } = await child.ports;

@@ -13,13 +13,13 @@ const url = "http://baidu.com";
 const urlReach = 8340;
 
 describe("the exclamation lab without a cluster", () => {
-  it("calls its function in a LocalCluster and ends", async () => {
+  it("calls its function in a LocalCluster and exits", async () => {
     await using run = startStormLab(["local", driver]);
     await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout, "Results for 'hello': hello!\n");
   });
 
-  it("is not submitted without a name, and says why", async () => {
+  it("fails with SL-PROGRAM-RAN-ITSELF when it is submitted without a name", async () => {
     await using lab = await clusterHome();
     await lab.up();
     assert.match(await lab.run(["submit", driver], 2), /SL-PROGRAM-RAN-ITSELF/);
@@ -27,7 +27,7 @@ describe("the exclamation lab without a cluster", () => {
 });
 
 describe("the DRPC labs on a cluster", () => {
-  it("answer calls, also while what answers them is killed", async () => {
+  it("answer calls, and return no wrong result while their workers and the DRPC server are killed", async () => {
     await using lab = await clusterHome();
     await lab.up();
     // A call that is lost with a worker fails within twice this time.

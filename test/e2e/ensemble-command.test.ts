@@ -117,7 +117,7 @@ describe("storm-lab zookeeper ensemble", () => {
     }
   });
 
-  it("stays in front, tells of changes, and takes its servers along at Ctrl-C", async () => {
+  it("runs in the foreground, prints role changes, and stops its servers on Ctrl-C", async () => {
     await using directory = await temporaryDirectory();
     const words = ["--servers", "3", "--port-base", base, ...small];
     await using front = ensemble(directory, ...words);
@@ -138,7 +138,7 @@ describe("storm-lab zookeeper ensemble", () => {
     await gone(running);
   });
 
-  it("leaves no server behind when it is killed in front", async () => {
+  it("leaves no server running when it is killed in the foreground", async () => {
     await using directory = await temporaryDirectory();
     await using front = ensemble(directory, "--servers", "1", "--port-base", base, ...small);
     await front.line(/^server 1 stands alone/, timeouts.command);
@@ -179,7 +179,7 @@ describe("storm-lab zookeeper ensemble", () => {
     assert.deepEqual(roles(await servers(directory, "status")), ["stopped"]);
   });
 
-  it("refuses in three lines what cannot be", async () => {
+  it("rejects invalid args, busy ports and a missing or existing ensemble with a three-line error", async () => {
     await using directory = await temporaryDirectory();
     const refused = async (code: number, pattern: RegExp, ...words: string[]): Promise<void> => {
       await using child = ensemble(directory, ...words);

@@ -19,8 +19,8 @@ const topologies: Readonly<Record<string, string>> = {
   const topology = streams.build();`,
 };
 
-describe("the user's own error stays the error of a local run", () => {
+describe("a local run reports the error in user code as its cause of failure", () => {
   for (const [component, body] of Object.entries(topologies)) {
-    it(`beside ${component}`, () => assertFirstError(body));
+    it(`in a topology with ${component}`, () => assertFirstError(body));
   }
 });

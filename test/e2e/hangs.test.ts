@@ -9,8 +9,8 @@ const bolt = "execute() { while (true) {} }";
 const named = /component "b" \(task \d\) has been in execute for \d+ s/;
 const line = /at Bolt\.execute \(.*topology\.mjs:18:/;
 
-describe("a loop without end in a bolt", () => {
-  it("is named by a local run, and Ctrl-C ends the run", async () => {
+describe("an infinite loop in a bolt", () => {
+  it("is reported with its line by a local run, and Ctrl-C ends the run", async () => {
     await using directory = await temporaryDirectory();
     await using run = startLocal([await topologyFile(directory, { bolt })]);
     await run.line(line, timeouts.command);
@@ -20,7 +20,7 @@ describe("a loop without end in a bolt", () => {
   });
 
   for (const threads of [1, 3]) {
-    it(`ends a local run with ${threads} thread(s) after the limit`, async () => {
+    it(`fails a local run with ${threads} thread(s) after the hang timeout`, async () => {
       await using directory = await temporaryDirectory();
       const conf = `{ "storm-lab.worker.threads": ${threads}, "storm-lab.executor.hang.secs": 1 }`;
       await using run = startLocal([await topologyFile(directory, { bolt, conf })]);
@@ -32,7 +32,7 @@ describe("a loop without end in a bolt", () => {
     });
   }
 
-  it("is an error of its component on a cluster, and ends its worker after the limit", async () => {
+  it("is reported as its component's error on a cluster, and restarts its worker after the hang timeout", async () => {
     await using lab = await clusterHome();
     await lab.up();
     // A busy machine may leave the loop so little time that the supervisor takes its worker for dead.

@@ -67,7 +67,7 @@ async function callFor(client: DRPCClient, forMs: number): Promise<number> {
   return tookMs.sort((a, b) => a - b)[Math.floor(tookMs.length * 0.99)] ?? 0;
 }
 
-test("a cluster serves on, whoever knocks at its ports", {
+test("a cluster keeps serving, with bounded memory and latency, under hostile traffic on its ports", {
   timeout: seconds * 3000 + timeouts.largeCluster,
 }, async (context) => {
   const [seed = 1] = seeds({ smoke: 1 });

@@ -61,7 +61,7 @@ async function threeHosts() {
 const why = LocalHost.whyNot();
 
 describe("a cluster on three hosts", { skip: why ?? false }, () => {
-  it("comes up, is mended, runs a topology, and goes, also from a host that was off", async () => {
+  it("starts, is repaired by up, runs a topology, and is removed, even from a host that was off", async () => {
     const { directory, hosts, place, up, down, rows } = await threeHosts();
     try {
       const first = await up();
@@ -132,7 +132,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     }
   });
 
-  it("can be given to another engine, and be ours again", async () => {
+  it("can switch to Apache Storm's engine and back to storm-lab's", async () => {
     const { directory, hosts, place, up, down, rows } = await threeHosts();
     const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n";
     try {
@@ -156,7 +156,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     }
   });
 
-  it("takes its part from a host that it has no more, also from one that was off", async () => {
+  it("removes its processes and files from a dropped host, even from one that was off", async () => {
     const { directory, hosts, place, up, down, rows } = await threeHosts();
     const [, second, third] = hosts;
     assert.ok(second && third);

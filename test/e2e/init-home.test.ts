@@ -5,7 +5,7 @@ import { clusterHome } from "./cluster-processes.ts";
 
 const user = "lab";
 
-test("init writes a home that the users of the hosts can make", async () => {
+test("init chooses a home folder that the SSH users of the hosts can create", async () => {
   await using lab = await clusterHome();
   for (const [hosts, home] of [
     [`${user}@node1,${user}@node2`, `/home/${user}/storm-lab`],

@@ -21,7 +21,7 @@ const skip =
   process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:full, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
-  it("builds, counts words and tests by three first commands at once, with install scripts disabled", async () => {
+  it("runs build, start and test concurrently as its first commands, with install scripts disabled", async () => {
     await using dir = await freshClone();
     await using build = npm(dir, ["run", "-s", "build"]);
     await using start = npm(dir, ["start"]);

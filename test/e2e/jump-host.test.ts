@@ -32,7 +32,7 @@ describe("a cluster behind a jump host", () => {
       env: { HOME: home.path, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" },
     });
 
-  it("is asked through it, from a host that knows nimbus by name", async () => {
+  it("is reached through the jump host, from a host that can resolve nimbus's name", async () => {
     const leader = { host: nameBehind, port: 0, uptime_secs: 1, isLeader: true, version: "2.8.8" };
     const handlers = { getLeader: () => leader, getTopologySummaries: () => [] };
     await using nimbus = await serveThrift({ runtime, host: "127.0.0.1", port: 0, service: Nimbus, handlers });
@@ -47,7 +47,7 @@ describe("a cluster behind a jump host", () => {
     assert.deepEqual(node.forwarded, [`${nameBehind}:${nimbus.port}`]);
   });
 
-  it("is not asked again and again where the jump host, or the host, lets nobody through", async () => {
+  it("fails with SL-HOST-FORWARD, without retries, when the jump host or the host refuses forwarding", async () => {
     await using open = await startSshServer();
     await using closed = await startSshServer({ forwards: "nothing" });
     for (const [jump, node] of [
@@ -61,7 +61,7 @@ describe("a cluster behind a jump host", () => {
     }
   });
 
-  it("is waited for until Ctrl-C, and then nothing is said of it", async () => {
+  it("lets Ctrl-C end a waiting command with 130 and no output when the jump host does not respond", async () => {
     await using jump = await startSshServer({ forwards: "silently" });
     await using node = await startSshServer();
     await using home = await homeOf(jump, node, 1);

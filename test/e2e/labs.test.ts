@@ -17,7 +17,7 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
   )) {
     const absent = programs.find((program) => spawnSync(program, ["--version"]).status !== 0);
     const skip = absent === undefined ? false : `${absent} is not installed`;
-    it(`proves ${id}: starters fail with the intended words, solutions pass`, { skip }, async () => {
+    it(`verifies ${id}: starters fail with the intended messages, solutions pass`, { skip }, async () => {
       await using lab = await clusterHome();
       if (needs !== null) await lab.up();
       await using run = lab.start(["lab", "verify", id, "--in", "typescript", "--cluster", "classroom"]);
@@ -28,7 +28,7 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
 });
 
 describe("storm-lab lab", () => {
-  it("leads through the first lab, keeps what happened, and begins again", async () => {
+  it("guides through the first lab, and a reset backs up the student's files and clears the progress", async () => {
     await using lab = await clusterHome();
     await lab.run(["lab", "check"], 2);
     const begun = await lab.run(["lab", "start", "1"]);
@@ -64,7 +64,7 @@ describe("storm-lab lab", () => {
     assertEvery(report.steps, ({ done }) => !done);
   });
 
-  it("takes the student's scheduler off the cluster at a reset, and applies no other edit of cluster.yaml", async () => {
+  it("removes the student's scheduler from the cluster on reset, and applies no other edit of cluster.yaml", async () => {
     await using lab = await clusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, "name: classroom\npace: classroom\nzookeeper:\n  servers: 1\n");
@@ -81,7 +81,7 @@ describe("storm-lab lab", () => {
     assert.match(await readFile(file, "utf8"), /servers: 3.*DefaultScheduler/s);
   });
 
-  it("refuses Java for a lab without it, and on a machine without it", async () => {
+  it("rejects --in java for a lab without a Java version, and on a machine without javac and mvn", async () => {
     await using lab = await clusterHome();
     assert.match(await lab.run(["lab", "start", "3", "--in", "java"], 2), /the labs in Java are: 2, 6/);
     const place = { cwd: lab.directory.path, env: { STORM_LAB_HOME: lab.home, PATH: lab.directory.path } };
@@ -90,7 +90,7 @@ describe("storm-lab lab", () => {
     assert.match(bare.stderr, /lab 2 needs javac, mvn/);
   });
 
-  it("hands every text of a lab out with the package", async () => {
+  it("passes lab verify --static: the package ships every text of every lab", async () => {
     await using pack = startStormLab(["lab", "verify", "--static"], { cwd: repositoryRoot });
     await pack.assertExit(0, timeouts.command);
   });

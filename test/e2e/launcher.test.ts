@@ -51,12 +51,12 @@ describe("the launcher", () => {
     });
   }
 
-  it("is a program of its own", async () => {
+  it("can be executed directly, without naming Node", async () => {
     await using child = startProcess(launcher, ["version"]);
     await child.assertExit(0, timeouts.process);
   });
 
-  it("finds the Node that npm put higher up", async () => {
+  it("finds the Node that npm hoisted into a parent node_modules", async () => {
     await using dir = await temporaryDirectory();
     const home = installedCopy(dir);
     mkdirSync(dir.join("node_modules"), { recursive: true });
@@ -71,7 +71,7 @@ describe("the launcher", () => {
     await child.assertExit(0, timeouts.process);
   });
 
-  it("says in three lines that no Node is new enough", async () => {
+  it("prints a three-line error when no Node is new enough", async () => {
     await using dir = await temporaryDirectory();
     const home = installedCopy(dir);
     await using child = startProcess(process.execPath, [
@@ -84,7 +84,7 @@ describe("the launcher", () => {
     assert.match(child.stderr, /^✗ SL-NODE-TOO-OLD Node 20\.0\.0 .*\n {2}why {2}.*\n {2}try {2}.*\n$/);
   });
 
-  it("says in three lines that a checkout is not built", async () => {
+  it("prints a three-line error when the checkout is not built", async () => {
     await using dir = await temporaryDirectory();
     const home = installedCopy(dir);
     await using child = startProcess(process.execPath, [join(home, "bin", "storm-lab.mjs"), "version"]);
@@ -93,8 +93,8 @@ describe("the launcher", () => {
   });
 });
 
-describe("a relayed program", () => {
-  it("gets the signal that its launcher gets, and may take its time", async () => {
+describe("a program started by the launcher", () => {
+  it("receives the signals sent to the launcher, and has time to clean up", async () => {
     for (const signal of ["SIGINT", "SIGTERM"] as const) {
       await using dir = await temporaryDirectory();
       await using child = startRelayed(
@@ -108,7 +108,7 @@ describe("a relayed program", () => {
     }
   });
 
-  it("ends its launcher as it ended itself", async () => {
+  it("makes the launcher die of the same signal when it is killed", async () => {
     await using dir = await temporaryDirectory();
     await using child = startRelayed(dir, "");
     const [, pid] = await child.line(/ready (\d+)/, timeouts.process);
@@ -124,7 +124,7 @@ describe("a relayed program", () => {
     assert.deepEqual(await child.kill(), { code: null, signal: "SIGKILL" });
   });
 
-  it("outlives a hangup when it writes to no terminal, as nohup wants", async () => {
+  it("survives SIGHUP when its output is not a terminal, as nohup requires", async () => {
     await using dir = await temporaryDirectory();
     await using child = startRelayed(dir, 'process.on("SIGTERM", () => process.exit(3));');
     await child.line(/ready (\d+)/, timeouts.process);

@@ -45,13 +45,13 @@ export default () => {
   return file;
 }
 
-describe("an error that nobody catches", () => {
+describe("an uncaught error", () => {
   const errors: ReadonlyArray<readonly [what: string, execute: string]> = [
     ["in a timer's callback", "setTimeout(() => { throw new RangeError('odd' as string); }, 10);"],
     ["in a promise that nobody awaits", "void (async () => { await null; throw new RangeError('odd'); })();"],
   ];
   for (const [what, execute] of errors) {
-    it(`${what}: is the component's, with its TypeScript line, in 1 and 2 workers`, async () => {
+    it(`${what} is attributed to the component, with its TypeScript line, in 1 and 2 workers`, async () => {
       await using directory = await temporaryDirectory();
       const file = await typescriptFile(directory, execute);
       for (const workers of everyWorkers) {
@@ -62,7 +62,7 @@ describe("an error that nobody catches", () => {
     });
   }
 
-  it("whose stack has no line of anybody's: is that of the component that started it", async () => {
+  it("with no user code in its stack is attributed to the component that started the operation", async () => {
     await using directory = await temporaryDirectory();
     const stream = "process.getBuiltinModule('fs').createReadStream('/nowhere')";
     for (const bolt of [`execute() { ${stream}; }`, `prepare() { ${stream}; return new Promise(() => {}); }`]) {
@@ -74,14 +74,14 @@ describe("an error that nobody catches", () => {
     }
   });
 
-  it("that is no Error", async () => {
+  it("that is not an Error object is still reported as SL-COMPONENT-FAILED", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() { void Promise.reject(Object.create(null)); }" });
     for (const workers of everyWorkers)
       assert.match(await failedRun(file, workers, "SL-COMPONENT-FAILED", refused), /threw object: \[Object: null/);
   });
 
-  it("of one executor with several tasks: is one of these", async () => {
+  it("in an executor with several tasks is reported with the list of those tasks", async () => {
     await using directory = await temporaryDirectory();
     const wire = `class Late extends Base { execute() { setTimeout(() => { throw new Error("odd"); }, 10); } }
   builder.setBolt("late", () => new Late()).setNumTasks(3).shuffleGrouping("s");`;
@@ -89,14 +89,14 @@ describe("an error that nobody catches", () => {
     assert.match(stderr, /component "late" \(one of tasks 4, 5, 6\) threw Error: odd/);
   });
 
-  it("because of a wrong call: is told as what was wrong about it", async () => {
+  it("caused by an invalid emit is reported as SL-EMIT-VALUES", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() { setTimeout(() => this.out.emit([1, 2]), 10); }" });
     for (const workers of everyWorkers)
       assert.match(await failedRun(file, workers, "SL-EMIT-VALUES", refused), /2 value\(s\) for 1 field/);
   });
 
-  it("in what the module left behind: is the topology's", async () => {
+  it("from a timer or stream started at module level is attributed to the topology", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() {}" });
     for (const top of ["setTimeout(() => { throw new Error('odd'); }, 10)", "fs.createReadStream('/nowhere')"]) {
@@ -107,7 +107,7 @@ describe("an error that nobody catches", () => {
     }
   });
 
-  it("is told with the results when it comes after the end", async () => {
+  it("after cleanup is reported, and the results are still printed", async () => {
     await using directory = await temporaryDirectory();
     const bolt = "cleanup() { setTimeout(() => { throw new Error('odd'); }, 1); }";
     const wire = `class Slow extends Base { cleanup() { return new Promise((done) => setTimeout(done, 300)); } }
@@ -123,14 +123,14 @@ describe("an error that nobody catches", () => {
   });
 });
 
-describe("process.exit in the author's code", () => {
+describe("process.exit in user code", () => {
   const places: ReadonlyArray<readonly [where: string, bolt: string]> = [
     ["execute", "execute() { process.exit(0); }"],
     ["a timer's callback", "execute() { setTimeout(() => process.exit(0), 10); }"],
     ["prepare", "prepare() { process.exit(0); }"],
   ];
   for (const [where, bolt] of places) {
-    it(`in ${where}: does not pass for a good end`, async () => {
+    it(`in ${where} fails the run with SL-WORKER-DIED, even with exit code 0`, async () => {
       await using directory = await temporaryDirectory();
       const stderr = await failedRun(await topologyFile(directory, { bolt }), "1", "SL-WORKER-DIED", refused);
       assert.match(stderr, /the topology's code ended the process with exit code 0/);

@@ -25,7 +25,7 @@ describe("a file that cannot be used", () => {
     ["is packed, and broken", "SL-FILE-UNREADABLE", "broken.gz"],
   ];
   for (const [what, code, input] of inputs) {
-    it(`as input: ${what}`, async () => {
+    it(`is rejected as input when it ${what}`, async () => {
       await using directory = await temporaryDirectory();
       await mkdir(directory.join("folder"));
       await writeFile(directory.join("broken.gz"), "this is not gzip");
@@ -40,7 +40,7 @@ describe("a file that cannot be used", () => {
     });
   }
 
-  it("as topology: does not exist, is a directory, is not readable", async () => {
+  it("is rejected as topology when it is missing, a directory or unreadable", async () => {
     await using directory = await temporaryDirectory();
     await assertRefused([directory.join("none.ts")], "SL-FILE-MISSING", usage);
     await assertRefused([directory.path], "SL-FILE-DIRECTORY", usage);
@@ -48,7 +48,7 @@ describe("a file that cannot be used", () => {
   });
 });
 
-describe("a topology file", () => {
+describe("a local run rejects a topology file", () => {
   const files: ReadonlyArray<readonly [what: string, name: string, text: string, code: string, says: RegExp]> = [
     [
       "that does not parse",
@@ -156,7 +156,7 @@ describe("a topology file", () => {
   }
 });
 
-describe("a topology", () => {
+describe("validation of a topology", () => {
   const wrong: ReadonlyArray<readonly [what: string, wire: string, code: string]> = [
     [
       "with an unknown component in a grouping",
@@ -192,13 +192,13 @@ describe("a topology", () => {
     });
   }
 
-  it("with a conf that Storm would refuse", async () => {
+  it("with a conf that Storm would refuse fails with SL-CONF-VALUE", async () => {
     await using directory = await temporaryDirectory();
     const conf = '{ "topology.message.timeout.secs": "soon" }';
     await assertRefused([await topologyFile(directory, { conf })], "SL-CONF-VALUE", usage);
   });
 
-  it("with a cycle runs, and is warned about", async () => {
+  it("with a cycle prints a warning, and lets it run", async () => {
     await using directory = await temporaryDirectory();
     const wire =
       'for (const [id, from] of [["c", "d"], ["d", "c"]]) builder.setBolt(id, () => new Base()).shuffleGrouping(from);';
@@ -290,7 +290,7 @@ describe("a bolt", () => {
     ],
   ];
   for (const [what, bolt, code, exitCode, says] of wrong) {
-    it(`${what}, in 1 and 2 workers: the author's line, no stack of ours`, async () => {
+    it(`${what} is reported with its line in user code and no internal stack, in 1 and 2 workers`, async () => {
       await using directory = await temporaryDirectory();
       const file = await topologyFile(directory, { bolt });
       for (const workers of ["1", "2"]) {
@@ -302,7 +302,7 @@ describe("a bolt", () => {
     });
   }
 
-  it("of TypeScript that throws is shown with its line in the TypeScript file", async () => {
+  it("in TypeScript that throws is reported with its line in the TypeScript file", async () => {
     await using directory = await temporaryDirectory();
     const file = directory.join("topology.ts");
     await writeFile(
@@ -336,7 +336,7 @@ export default () => {
     );
   });
 
-  it("shows our stack, too, with --verbose", async () => {
+  it("that throws is reported with the internal stack under --verbose", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() { throw new Error('odd'); }" });
     await using run = startLocal([file, "--verbose"]);
@@ -344,7 +344,7 @@ export default () => {
     assert.match(run.stderr, /caused by: Error: odd[\s\S]*executor/);
   });
 
-  it("that emits after its cleanup is told so", async () => {
+  it("that emits after its cleanup gets SL-EMIT-CLOSED", async () => {
     await using directory = await temporaryDirectory();
     // The next component closes slowly. So the emit finds its own task closed while the process is still alive.
     const bolt = "cleanup() { setImmediate(() => this.out.emit([1])); }";
@@ -370,14 +370,14 @@ export default () => {
   });
 });
 
-describe("the words of the command", () => {
-  it("workers that are no number, too few, too many", async () => {
+describe("the args of storm-lab local", () => {
+  it("are rejected when --workers is not an integer, too small or too large", async () => {
     for (const workers of ["0", "-1", "65", "two", "1.5", ""]) {
       await assertRefused([solution, `--workers=${workers}`], "SL-COMMAND-VALUE", usage);
     }
   });
 
-  it("no file at all, and a word that the topology does not know", async () => {
+  it("are rejected without a file, or with an option that the topology does not accept", async () => {
     await using run = startProcess(process.execPath, ["bin/storm-lab.mjs", "local"], { env: plain });
     await run.assertExit(usage, timeouts.command);
     assertThreeLines(run.stderr, "SL-USAGE");

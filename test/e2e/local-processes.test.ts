@@ -61,7 +61,7 @@ async function assertGone(pids: readonly number[]): Promise<void> {
 }
 
 describe("a run of two workers", () => {
-  it("stops at Ctrl-C in good order: totals, 130, and no process left", async () => {
+  it("stops gracefully on Ctrl-C: prints totals, exits with 130, and leaves no process", async () => {
     await using directory = await temporaryDirectory();
     await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
     const pids = await processesOf(run, 2);
@@ -72,7 +72,7 @@ describe("a run of two workers", () => {
     await assertGone(pids);
   });
 
-  it("stops at a Ctrl-C that the whole group of processes gets, as from a terminal", async () => {
+  it("stops cleanly when the whole process group gets SIGINT, as from a terminal", async () => {
     await using directory = await temporaryDirectory();
     await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
     const pids = await processesOf(run, 2);
@@ -83,7 +83,7 @@ describe("a run of two workers", () => {
     await assertGone(pids);
   });
 
-  it("ends with SL-WORKER-DIED when a worker is killed, and takes the other with it", async () => {
+  it("exits with SL-WORKER-DIED when a worker is killed, and stops the other worker", async () => {
     await using directory = await temporaryDirectory();
     await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
     const pids = await processesOf(run, 2);
@@ -103,7 +103,7 @@ describe("a run of two workers", () => {
     await assertGone(pids);
   });
 
-  it("leaves none behind when it is killed itself while an execute never comes back", async () => {
+  it("leaves no worker behind when it is killed while an execute never returns", async () => {
     await using directory = await temporaryDirectory();
     const loops = ["for (;;);", "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);"];
     for (const loop of loops) {
@@ -117,7 +117,7 @@ describe("a run of two workers", () => {
     }
   });
 
-  it("says how a worker ended whose code called process.exit", async () => {
+  it("reports the exit code of a worker whose code called process.exit", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, { bolt: "execute() { process.exit(7); }" });
     await using run = startLocal([file, "--workers", "2"]);
@@ -126,7 +126,7 @@ describe("a run of two workers", () => {
     assert.match(run.stderr, /ended with exit code 7/);
   });
 
-  it("does not wait for ever for a worker that never comes back from an execute", async () => {
+  it("exits on Ctrl-C with SL-WORKER-SILENT when a worker never returns from execute", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, {
       bolt: "execute() { if (process.channel !== undefined) process.stdout.write('stuck\\n'); for (;;); }",
@@ -140,7 +140,7 @@ describe("a run of two workers", () => {
     await assertGone(pids);
   });
 
-  it("shows what the author's code prints, a line at a time", async () => {
+  it("shows what user code prints, line by line", async () => {
     await using directory = await temporaryDirectory();
     const bolt = "execute(tuple) { console.log('got', tuple.getValue(0)); this.out.ack(tuple); }";
     await using run = startLocal([await topologyFile(directory, { bolt }), "--workers", "2"]);
@@ -188,7 +188,7 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
     }
   }
 
-  it("reaches no component that is a process: the run ends it", async () => {
+  it("is not delivered to subprocess components: the run stops them itself", async () => {
     await using directory = await temporaryDirectory();
     const temporary = directory.join("temporary");
     await Promise.all([mkdir(directory.join("resources")), mkdir(temporary)]);
@@ -211,7 +211,7 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
     );
   });
 
-  it("ends a run whose module never comes to its end", async () => {
+  it("ends a run whose topology module never finishes loading", async () => {
     await using directory = await temporaryDirectory();
     const file = directory.join("topology.mjs");
     await writeFile(file, "await new Promise(() => {});\nexport default () => ({});\n");
@@ -224,7 +224,7 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
 });
 
 describe("a run whose output goes into a pipe", () => {
-  it("ends quietly, with all its workers, when the reader has read enough", async () => {
+  it("exits quietly, with all its workers, when the reader closes the pipe early", async () => {
     await using directory = await temporaryDirectory();
     const file = await endlessFile(directory);
     for (const workers of ["1", "2"]) {

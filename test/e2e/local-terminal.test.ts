@@ -64,7 +64,7 @@ function assertCursorIsBack(text: string): void {
 
 describe("the live table on a terminal of 80 by 24", () => {
   for (const workers of ["1", "2"]) {
-    it(`fits, and gives the cursor back (${workers} worker(s))`, async () => {
+    it(`fits the screen, and restores the cursor (${workers} worker(s))`, async () => {
       const text = await typescript([solution, "--workers", workers]);
       assert.match(text, /exit=0/);
       assertFits(text);
@@ -86,7 +86,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     assertCursorIsBack(text);
   });
 
-  it("shows what would steer the terminal instead of obeying it: in words, errors and lines that are printed", async () => {
+  it("escapes terminal control sequences in counted words, errors and printed lines", async () => {
     await using directory = await temporaryDirectory();
     const input = directory.join("input.txt");
     await writeFile(input, `${esc}[2J${esc}]0;title\u0007 \u009b31m ${"x".repeat(3)}\u202e\n`.repeat(30_000));
@@ -109,7 +109,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     }
   });
 
-  it("stays whole while the author's code prints", async () => {
+  it("stays intact while user code prints", async () => {
     await using directory = await temporaryDirectory();
     const bolt = `async execute(tuple) {
         const value = tuple.getValue(0);
@@ -131,7 +131,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     }
   });
 
-  it("gives the cursor back when the author's code ends the process", async () => {
+  it("restores the cursor when user code exits the process", async () => {
     await using directory = await temporaryDirectory();
     const bolt = "execute(tuple) { setTimeout(() => { console.log('last words'); process.exit(0); }, 1500); }";
     const text = await typescript([await topologyFile(directory, { bolt })]);
@@ -141,7 +141,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     assertCursorIsBack(text);
   });
 
-  it("gives the cursor back when a component fails", async () => {
+  it("restores the cursor when a component fails", async () => {
     await using directory = await temporaryDirectory();
     const bolt = "execute(tuple) { return new Promise((_, fail) => setTimeout(() => fail(new Error('late')), 1500)); }";
     const text = await typescript([await topologyFile(directory, { bolt })]);

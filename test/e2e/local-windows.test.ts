@@ -41,7 +41,7 @@ export default () => {
 
 describe("a local run with windows", () => {
   for (const workers of ["1", "2"]) {
-    it(`ends when they have let go their last tuples, with ${workers} worker(s)`, async () => {
+    it(`ends after the windows have flushed their last tuples, with ${workers} worker(s)`, async () => {
       await using directory = await temporaryDirectory();
       const path = directory.join("topology.ts");
       await writeFile(path, topology);

@@ -43,9 +43,9 @@ function asMap(counts: Readonly<Record<string, number>>): Map<string, number> {
   return new Map(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-describe("the first program of the documents", () => {
+describe("the first example program in the docs", () => {
   for (const name of ["topologies.md", "topologies.zh.md"]) {
-    it(`runs as it stands in ${name}`, async () => {
+    it(`runs unchanged as printed in ${name}`, async () => {
       await using directory = await temporaryDirectory();
       const [, program = ""] =
         /```js\n(.*?)```/s.exec(await readFile(join(repositoryRoot, "docs", name), "utf8")) ?? [];
@@ -114,7 +114,7 @@ describe("the repaired word count equals the independent count", () => {
     assert.equal(result.counts[`0${"x".repeat(998)}`], words / 10);
   });
 
-  it("and warns once of lines that are no UTF-8, whatever the number of tasks", async () => {
+  it("and warns once about lines of invalid UTF-8, whatever the number of tasks", async () => {
     await using directory = await temporaryDirectory();
     const path = directory.join("input.txt");
     await writeFile(path, Buffer.concat([utf8("a\n"), ...Array.from({ length: 9 }, () => Buffer.from([0xff, 0x0a]))]));
@@ -128,7 +128,7 @@ describe("the repaired word count equals the independent count", () => {
 });
 
 describe("the tutorial's word count", () => {
-  it("shows its traps: every count is doubled, and nothing is tracked", async () => {
+  it("shows its known bugs: every count is doubled, and no tuple is tracked", async () => {
     await using directory = await temporaryDirectory();
     const path = directory.join("input.txt");
     const text = utf8("the cow jumped over the moon\nthe end\n");
@@ -142,7 +142,7 @@ describe("the tutorial's word count", () => {
     }
   });
 
-  it("prints its whole map for each word, and by itself counts a text of a few lines", async () => {
+  it("prints its whole map for each word, and counts a short built-in text by default", async () => {
     for (const workers of ["1", "2"]) {
       await using run = startLocal([starter, "--workers", workers]);
       await run.assertExit(0, timeouts.command);

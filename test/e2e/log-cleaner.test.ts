@@ -9,7 +9,7 @@ import { eventually, freePort, startStormLab, temporaryDirectory, timeouts } fro
 const runtime = realRuntime({ name: "test", self: { command: [] } });
 const megabyte = 1024 * 1024;
 
-it("the ui daemon cleans up the logs of dead workers and of those that have too much", async () => {
+it("the ui daemon deletes the logs of dead workers, and the oldest logs of workers over the size limit", async () => {
   await using directory = await temporaryDirectory();
   const put = async (path: string, bytes: string | Buffer): Promise<void> => {
     await mkdir(dirname(directory.join(path)), { recursive: true });

@@ -25,7 +25,7 @@ export default () => {
 `;
 
 describe("storm-lab logs", () => {
-  it("shows what was written, and follows it over the death of a worker", async () => {
+  it("prints and filters logs, and keeps following them when a worker dies", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     await writeFile(lab.directory.join("printer.mjs"), printer);

@@ -45,7 +45,7 @@ async function assertCountsWhileRunning(lab: ClusterHome, nimbus: string): Promi
   await waitForMore(await waitForMore(0));
 }
 
-it("every daemon tells Prometheus what it does, and counts on while words are counted", async () => {
+it("every daemon serves Prometheus metrics, and the counters rise while a word count runs", async () => {
   await using lab = await clusterHome();
   await lab.up();
   await lab.untilAllServe();

@@ -11,7 +11,7 @@ const small = "zookeeper: { servers: 1 } # small\nsupervisors: { count: 1, slots
 const shout = join(repositoryRoot, "test/kit", "shout-topology.ts");
 
 describe("storm-lab migrate", () => {
-  it("plans, names what cannot run there, and changes nothing by that", async () => {
+  it("prints a plan, and refuses a topology that Apache Storm cannot run without changing anything", async () => {
     await using lab = await clusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, small);

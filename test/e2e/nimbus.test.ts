@@ -10,7 +10,7 @@ import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 const lines = ["clientPortAddress=127.0.0.1", "admin.enableServer=false"];
 
-test("a nimbus that is killed with kill -9 goes on when it is started again", async () => {
+test("a nimbus killed with kill -9 recovers its topologies and pending kills on restart", async () => {
   await using folder = await temporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
   await using _zk = await zookeeper.serving();
@@ -32,7 +32,7 @@ test("a nimbus that is killed with kill -9 goes on when it is started again", as
   assert.match(second.stderr, /Shut down master/);
 });
 
-test("a scheduler in a file cannot end nimbus, is told with its line, and is never a client's", async () => {
+test("a scheduler file cannot crash nimbus, is reported with its error's line, and cannot come from a client", async () => {
   await using folder = await temporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
   await using _zk = await zookeeper.serving();
@@ -96,7 +96,7 @@ test("a second nimbus copies the code, and leads when the first one dies", async
   );
 });
 
-test("it says in words what keeps it from working", async () => {
+test("nimbus logs that it waits for ZooKeeper, reports a port in use, and rejects hostile requests", async () => {
   await using folder = await temporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
   const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort);

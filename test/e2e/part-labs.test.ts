@@ -5,8 +5,8 @@ import { describe, it } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { clusterHome } from "./cluster-processes.ts";
 
-describe("a lab in which the student writes a part", () => {
-  it("draws the shortest failing run, and tells the student's faults with their lines", async () => {
+describe("a lab in which the student implements a part of Storm", () => {
+  it("draws the shortest failing run, and reports errors in the student's code with their lines", async () => {
     await using lab = await clusterHome();
     const folder = `${lab.directory.path}/lab-15-acker`;
     await lab.run(["lab", "start", "15"]);

@@ -22,7 +22,7 @@ describe("storm-lab quickstart", () => {
     await lab.assertNoneLeft();
   });
 
-  it("leaves a cluster of its name as it is, with all that somebody else runs there", async () => {
+  it("reuses an existing cluster named quickstart, and leaves it and its topologies unchanged", async () => {
     await using lab = await clusterHome();
     await lab.up("--cluster", "quickstart", "--zookeeper", "1");
     await lab.run(["submit", solution, "--inactive"]);
@@ -37,7 +37,7 @@ describe("storm-lab quickstart", () => {
     assert.deepEqual(await lab.processes(), before);
   });
 
-  it("gives exact counts of a text of one's own, as JSON", async () => {
+  it("prints exact counts of the user's input file as JSON", async () => {
     await using lab = await clusterHome();
     const lines = Array.from({ length: 5000 }, (_, index) => `w${index % 7} both w${index % 11}`);
     await writeFile(lab.directory.join("text.txt"), `${lines.join("\n")}\n`);
@@ -113,7 +113,7 @@ export default () => {
 `;
 
 describe("storm-lab submit", { concurrency: 2 }, () => {
-  it("says what runs where, and refuses a second topology of the name", async () => {
+  it("prints each worker's executors, and rejects a second topology with the same name", async () => {
     await using lab = await clusterHome();
     await lab.up();
     const text = await lab.run(["submit", solution]);
@@ -130,7 +130,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
     assert.match(await lab.run(["status"]), /word-count +ACTIVE +2 +10/);
   });
 
-  it("leaves a worker alone whose author's code computes for longer than it may be silent", async () => {
+  it("runs a topology whose user code blocks past the heartbeat timeout without a worker restart", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1");
     const done = lab.directory.join("done");
@@ -143,7 +143,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
     assert.doesNotMatch(await lab.log("node2/logs/supervisor.log"), /ending worker|exited with/);
   });
 
-  it("is told in words what has no slots, and whose component cannot start", async () => {
+  it("reports, with status, a topology that lacks slots and a component that cannot start", async () => {
     await using lab = await clusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     await writeFile(lab.directory.join("bad.mjs"), failingTopology);
@@ -162,7 +162,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
     assert.match(await status(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
   });
 
-  it("starts a killed worker again, and its words go on", async () => {
+  it("runs a topology whose killed worker is restarted", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await lab.run(["submit", solution]);
@@ -177,7 +177,7 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
     );
   });
 
-  it("tells what is in its way", async () => {
+  it("reports a missing file, a missing export, an invalid name and an unreachable nimbus", async () => {
     await using lab = await clusterHome();
     assert.match(await lab.run(["submit", "no-such-file.ts"], 2), /SL-FILE-MISSING/);
     await writeFile(lab.directory.join("bad.ts"), "export const x = 1;\n");

@@ -7,14 +7,14 @@ import { repositoryRoot } from "../kit/index.ts";
 
 const dist = join(repositoryRoot, "dist");
 
-describe("the program, before it knows its command", () => {
-  it("has loaded no package but the reader of command lines", () => {
+describe("the CLI, before it dispatches a command", () => {
+  it("has loaded no package except commander", () => {
     const { packages, chunks } = loadedWith("cli.js");
     assert.deepEqual(packages, ["commander"]);
     assert.ok(chunks.length > 1, "it is cut into chunks at all");
   });
 
-  it("leaves most of itself on the disk", () => {
+  it("has loaded less than half of its code", () => {
     const loaded = loadedWith("cli.js").chunks;
     const all = allChunks("cli.js");
     assert.ok(bytesOf(loaded) < 0.5 * bytesOf(all), `${bytesOf(loaded)} of ${bytesOf(all)} bytes`);
@@ -22,7 +22,7 @@ describe("the program, before it knows its command", () => {
 });
 
 describe("the package that topologies import", () => {
-  it("has loaded no package at all", () => {
+  it("loads no third-party package on import", () => {
     assert.deepEqual(loadedWith("index.js").packages, []);
   });
 });

@@ -21,7 +21,7 @@ pull.close();
 `;
 
 describe("storm-lab run", () => {
-  it("lets a program use storm-lab, ZeroMQ and a client of ZooKeeper, and ends as it ends", async () => {
+  it("lets a program import storm-lab, ZeroMQ and a ZooKeeper client, and exits with its exit code", async () => {
     await using folder = await temporaryDirectory();
     await writeFile(folder.join("program.ts"), program);
     await using run = startStormLab(["run", "program.ts", "one", "-two", "--help"], { cwd: folder.path });
@@ -41,7 +41,7 @@ describe("storm-lab run", () => {
     assert.match(again.stderr, /SL-FILE-EXISTS/);
   });
 
-  it("says in its own words that there is no such file", async () => {
+  it("reports a missing file as SL-FILE-MISSING", async () => {
     await using run = startStormLab(["run", "/no/such/program.ts"]);
     await run.assertExit(2, timeouts.process);
     assert.match(run.stderr, /SL-FILE-MISSING/);

@@ -13,7 +13,7 @@ async function stepped(args: readonly string[], input: string, cwd: string): Pro
 }
 
 describe("storm-lab simulate --step", () => {
-  it("tells what comes of each step, keeps them, and does them again", async () => {
+  it("prints the result of each step, saves the steps, and replays them", async () => {
     await using directory = await temporaryDirectory();
     const args = ["election", "--seed", "3", "--steps", "mine.steps"];
     const first = await stepped(args, "next\n# a remark\nkill zk2\n", directory.path);
@@ -28,7 +28,7 @@ describe("storm-lab simulate --step", () => {
     assert.equal(await stepped(args, "", directory.path), second);
   });
 
-  it("speaks Chinese, and JSON", async () => {
+  it("prints in Chinese with --lang zh, and one JSON line per step with -o ndjson", async () => {
     await using directory = await temporaryDirectory();
     const chinese = await stepped(["ack", "--lang", "zh"], "next\nnext\n", directory.path);
     assert.match(chinese, /split 执行 “hello storm”：发出 2 个 tuple/);
@@ -44,7 +44,7 @@ describe("storm-lab simulate --step", () => {
     );
   });
 
-  it("keeps to ASCII, and gives one object, where that is wanted", async () => {
+  it("prints only ASCII with --ascii, and one JSON object with -o json", async () => {
     await using directory = await temporaryDirectory();
     const plain = await stepped(["ack", "--ascii"], "next\nnext\n", directory.path);
     assert.match(plain, /split > count +hello/);
@@ -58,7 +58,7 @@ describe("storm-lab simulate --step", () => {
     assert.deepEqual([scene, seed, steps.map(({ choice }) => choice)], ["ack", 1, ["deliver spout acker"]]);
   });
 
-  it("says in words what cannot be, and keeps what was done until then", async () => {
+  it("rejects an impossible step or a wrong steps file, and keeps the steps saved so far", async () => {
     await using directory = await temporaryDirectory();
     await writeFile(directory.join("notes.txt"), "buy milk\n");
     for (const [args, input, code, words] of [

@@ -14,7 +14,7 @@ async function printed(args: readonly string[], exitCode = 0): Promise<string> {
 }
 
 describe("storm-lab simulate", () => {
-  it("tells a cluster's life in Storm's words, the same for the same seed", async () => {
+  it("prints a cluster's events in Storm's terms, identically for the same seed", async () => {
     const args = ["--nodes", "3", "--seed", "3", "--duration", "12"];
     const text = await printed(args);
     assert.match(text, /^ {4}0\.0 s {2}cluster {3}3 ZooKeeper servers, 2 nimbuses, 3 supervisors; seed 3\n/);
@@ -35,7 +35,7 @@ describe("storm-lab simulate", () => {
     assert.notEqual(await printed(["--seed", "4", "--duration", "12"]), text);
   });
 
-  it("gives programs one object, or one event a line", async () => {
+  it("prints one object with --output json, and one event per line with ndjson", async () => {
     const args = ["--duration", "5", "--topologies", "1"];
     const { events, ...report } = JSON.parse(await printed([...args, "--output", "json"])) as {
       readonly events: readonly { readonly event: string }[];
@@ -49,7 +49,7 @@ describe("storm-lab simulate", () => {
     );
   });
 
-  it("lets only those faults happen that it is told to", async () => {
+  it("injects only the faults that --faults lists, and none with --no-faults", async () => {
     const faults = async (args: readonly string[]) =>
       (await printed(["--duration", "20", "--output", "ndjson", ...args]))
         .split("\n")
@@ -59,7 +59,7 @@ describe("storm-lab simulate", () => {
     assert.deepEqual([...new Set(await faults(["--faults", "pause,crash"]))].sort(), ["crash", "pause"]);
   });
 
-  it("keeps a run with the command that gives it again, and speaks Chinese", async () => {
+  it("saves a run with the command that reproduces it, and prints in Chinese", async () => {
     await using directory = await temporaryDirectory();
     const args = ["--duration", "3", "--topologies", "1", "--seed", "6", "--faults", "crash,pause", "--lang", "zh"];
     const file = directory.join("run.txt");
@@ -80,7 +80,7 @@ describe("storm-lab simulate", () => {
     assert.equal(await repeat(text), null);
   });
 
-  it("says in words what cannot be", async () => {
+  it("rejects invalid option values with a three-line error", async () => {
     for (const [args, words] of [
       [["--nodes", "1001"], "--nodes must be a whole number, 1 to 1000"],
       [["--nodes", "few"], "--nodes must be a whole number, 1 to 1000"],

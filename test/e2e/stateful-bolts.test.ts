@@ -7,7 +7,7 @@ import { keepsStates } from "./state-case.ts";
 
 const plan = "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\n";
 
-test("windows and states live through kill -9 of their workers", { timeout: timeouts.job }, async () => {
+test("windows and states survive kill -9 of their workers", { timeout: timeouts.job }, async () => {
   const engine = await Engine.start(plan);
   try {
     await keepsStates(engine);

@@ -10,7 +10,7 @@ import { runtime } from "./zookeeper-process.ts";
 
 const host = "127.0.0.1";
 
-describe("a jar at the submit", () => {
+describe("submit of a jar", () => {
   let directory: TemporaryDirectory;
   let server: ThriftServer;
   let port = 0;
@@ -43,7 +43,7 @@ describe("a jar at the submit", () => {
     return child.stderr;
   }
 
-  it("must be one, and its class be named", async () => {
+  it("rejects a missing or invalid jar, a missing class name, and options that do not apply", async () => {
     assert.match(await refused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
     assert.match(await refused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*there is no such file/);
     const unnamed = await refused(["app.jar"], 2);
@@ -52,12 +52,12 @@ describe("a jar at the submit", () => {
     assert.match(await refused(["topology.ts", "--jars", "a.jar"], 2), /SL-COMMAND-VALUE --jars works only with a jar/);
   });
 
-  it("has what Storm's command takes for Maven told from its own words", async () => {
+  it("recognises Storm's Maven option --proxyUrl among the args, and warns about it", async () => {
     const words = ["app.jar", "--proxyUrl", "http://proxy:3128", "org.example.WordCountTopology"];
     assert.match(await refused(words, 2), /^warning --proxyUrl is .* ~\/\.m2\/settings\.xml\n[\s\S]*SL-JAR-CLASS/);
   });
 
-  it("needs a node with Java, and no Storm of its own", async () => {
+  it("is refused when no node has a recent Java, or when the jar bundles Storm's classes", async () => {
     conf = { [ownNimbusKey]: "0.1.0", [whyNoJavaKey]: "node2: Java 11" };
     const lacking = await refused(["app.jar", "org.example.WordCountTopology"], 3);
     assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 or later \(node2: Java 11\)/);
@@ -67,7 +67,7 @@ describe("a jar at the submit", () => {
     assert.match(await refused(["fat.jar", "Main"], 2), /SL-JAR-STORM[\s\S]*<scope>provided<\/scope>/);
   });
 
-  it("must not be compiled for a newer Java than the nodes have", async () => {
+  it("is refused when a class is compiled for a newer Java than the nodes have", async () => {
     conf = { [ownNimbusKey]: "0.1.0", [oldestJavaKey]: 17 };
     const startOfClass = Buffer.from("cafebabe00000041", "hex");
     await writeFile(directory.join("new.jar"), await zipFiles(new Map([["a/Main.class", startOfClass]])));
@@ -78,7 +78,7 @@ describe("a jar at the submit", () => {
     conf = {};
   });
 
-  it("needs Java, and Storm's client in the cluster's version", async () => {
+  it("requires a local Java, and Storm's client in the cluster's version", async () => {
     const words = ["app.jar", "org.example.WordCountTopology"];
     const folder = directory.join("jdk");
     assert.match(await refused(words, 3, { PATH: folder }), /SL-APACHE-JAVA/);

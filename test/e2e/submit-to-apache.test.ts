@@ -117,7 +117,7 @@ describe("a submit to Apache Storm", () => {
     return startProcess(execution_command, [script], { cwd: directory.join("resources"), env });
   }
 
-  it("sends storm-lab along once, which the workers then start", async () => {
+  it("uploads the storm-lab executable once as a blob, which the workers then start", async () => {
     const first = await submit("/bin/echo");
     assert.match(first.stdout, /^storm-lab itself is now in the cluster's blob store, as storm-lab-[\w.-]+\.tgz: /);
     assert.match(
@@ -135,7 +135,7 @@ describe("a submit to Apache Storm", () => {
     assert.equal(new Set(payloads).size, 2, "each topology has a password of its own");
   });
 
-  it("starts the node's own on a node with another processor, or says what is missing", async () => {
+  it("falls back to storm-lab on the PATH of a node with another architecture, or reports it missing", async () => {
     const program = await readFile("/bin/echo");
     // The field e_machine of the ELF header, elf(5). It gets the number of the other supported processor.
     program.writeUInt16LE(program.readUInt16LE(18) === 62 ? 183 : 62, 18);
@@ -154,14 +154,14 @@ describe("a submit to Apache Storm", () => {
     assert.equal(own.stdout, "own component storm-lab/topology.ts#numbers\n");
   });
 
-  it("says that workers need storm-lab on their PATH when it cannot go along", async () => {
+  it("warns that workers need storm-lab on their PATH when the executable cannot be uploaded", async () => {
     const { stderr } = await submit(directory.join("topology.ts"));
     assert.match(stderr, /warning the workers need storm-lab on their PATH: /);
     assert.equal(shellOf("numbers").execution_command, "storm-lab");
     assert.deepEqual(blobsOf(taken[0]), {});
   });
 
-  it("carries what a cluster of our own refuses", async () => {
+  it("passes on a metrics consumer in the conf, which a storm-lab cluster refuses", async () => {
     const consumer = [{ class: "org.apache.storm.metric.LoggingMetricsConsumer" }];
     const key = "topology.metrics.consumer.register";
     await submit("/bin/echo", 0, "--conf", `${key}=${JSON.stringify(consumer)}`);
@@ -172,7 +172,7 @@ describe("a submit to Apache Storm", () => {
     assert.equal(taken.length, 1);
   });
 
-  it("carries options for Java, which are ignored only on a cluster of our own", async () => {
+  it("passes on topology.worker.childopts, which is ignored only on a storm-lab cluster", async () => {
     const options = ["--conf", "topology.worker.childopts=-Xmx64m"];
     const words =
       /^warning -c topology\.worker\.childopts is ignored: only workers of Java topologies are Java processes$/m;
@@ -182,7 +182,7 @@ describe("a submit to Apache Storm", () => {
     assert.match((await submit("/bin/echo", 0, ...options)).stderr, words);
   });
 
-  it("is refused for what Apache Storm cannot run, before anything goes there", async () => {
+  it("is refused before any upload when Apache Storm cannot run the topology", async () => {
     const { stderr } = await submit("/bin/echo", 10, "name");
     assert.match(stderr, /SL-ENGINE-LACKS.*bolt "sum".*"numbers": partial-key grouping by other fields/);
     assert.deepEqual([taken.length, blobs.places.size], [0, 0]);

@@ -49,7 +49,7 @@ console.log("after both");
 
 describe("a program that calls StormSubmitter", () => {
   for (const workers of ["1", "2"]) {
-    it(`runs to its end by storm-lab local, in ${workers} worker(s)`, async () => {
+    it(`runs to completion under storm-lab local, in ${workers} worker(s)`, async () => {
       await using folder = await temporaryDirectory();
       await writeFile(folder.join("driver.ts"), driver);
       await using run = startStormLab([
@@ -68,7 +68,7 @@ describe("a program that calls StormSubmitter", () => {
     });
   }
 
-  it("submits when it is started by itself, each topology once, and goes on", async () => {
+  it("submits each topology once when it is run directly by Node, and continues after the submit", async () => {
     await using lab = await clusterHome();
     await lab.up();
     const file = await inFolder(lab.directory, `${driver}${second}`);
@@ -83,7 +83,7 @@ describe("a program that calls StormSubmitter", () => {
     assert.match(again.stderr, /SL-PROGRAM-SUBMIT/);
   });
 
-  it("may be the tutorial's driver, in both of its modes", async () => {
+  it("can be the tutorial's driver, in both local and cluster mode", async () => {
     await using lab = await clusterHome();
     const file = join(repositoryRoot, "labs", "word-count", "starter", "driver.ts");
     const local = await lab.run(["local", file]);
@@ -92,7 +92,7 @@ describe("a program that calls StormSubmitter", () => {
     assert.match(await lab.run(["submit", file, "cluster"]), /^submitted wordcount2 /);
   });
 
-  it("is told, started by itself, when there is no cluster, and when it is no file", async () => {
+  it("fails with a clear error when Node runs it without a cluster, or not from a file", async () => {
     await using lab = await clusterHome();
     const file = await inFolder(lab.directory, driver);
     await using run = lab.startNode(["--input-type=module", "-e", `await import(${JSON.stringify(file)});`]);
@@ -109,7 +109,7 @@ describe("a program that calls StormSubmitter", () => {
     assert.doesNotMatch(none.stderr, /asking again/, "nobody waits where nothing names a cluster");
   });
 
-  it("is told when it submits under a name that Storm does not allow", async () => {
+  it("fails with SL-TOPOLOGY-NAME for a name that Storm does not allow", async () => {
     await using folder = await temporaryDirectory();
     await writeFile(
       folder.join("driver.mjs"),

@@ -23,7 +23,7 @@ const sumOf = (counts: Readonly<Record<string, number>>) => Object.values(counts
 const byHand = '"storm-lab.worker.threads": 3';
 
 describe("threads of a local run", () => {
-  it("are given to a bolt that computes, unless its module has a variable", async () => {
+  it("are added for a CPU-bound bolt, unless its file has a module-level variable", async () => {
     await using directory = await temporaryDirectory();
     const file = await topologyFile(directory, {
       bolt: counting(210),
@@ -42,7 +42,7 @@ describe("threads of a local run", () => {
     );
   });
 
-  it("run in worker processes, too, and warn of a variable when their number is set by hand", async () => {
+  it("also run in worker processes, and warn about a module-level variable when their number is set", async () => {
     await using directory = await temporaryDirectory();
     const wire = 'builder.setBolt("c", () => new Bolt(), 2).allGrouping("s");';
     const file = await topologyFile(directory, { bolt: counting(0), wire, conf: `{ ${byHand} }` });

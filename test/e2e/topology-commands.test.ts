@@ -17,8 +17,8 @@ async function run(args: readonly string[], exitCode = 0): Promise<string> {
   return exitCode === 0 ? child.stdout : child.stderr;
 }
 
-describe("the commands of a topology's life", () => {
-  it("say and do what Storm's do", async () => {
+describe("the topology commands", () => {
+  it("print and do the same as Storm's commands", async () => {
     await using folder = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(folder, [
       "clientPortAddress=127.0.0.1",
@@ -88,7 +88,7 @@ describe("the commands of a topology's life", () => {
     assert.deepEqual(await statuses(), ["wc KILLED", "wc2 KILLED"]);
   });
 
-  it("watch a component until Ctrl-C", async () => {
+  it("monitor a component's throughput until Ctrl-C", async () => {
     const port = await freePort();
     let emitted = 0;
     const answer = () => {
@@ -127,7 +127,7 @@ describe("the commands of a topology's life", () => {
     assert.equal(child.stderr, "");
   });
 
-  it("tell in three lines that no nimbus is there", async () => {
+  it("print a three-line error when no nimbus is reachable", async () => {
     const there = ["-c", 'nimbus.seeds=["127.0.0.1"]', "-c", `nimbus.thrift.port=${await freePort()}`];
     const stderr = await run(["list", ...there, "-c", "storm.nimbus.retry.times=0"], 4);
     assertThreeLines(stderr, "SL-NIMBUS-LEADER-NOT-FOUND");
@@ -139,7 +139,7 @@ describe("the commands of a topology's life", () => {
     assert.match(patient, /asking again every 0\.0 s/);
   });
 
-  it("tell in bounded time that a nimbus is stuck", async () => {
+  it("time out with an error when nimbus accepts connections but does not respond", async () => {
     // The system accepts the connection, as for a paused process.
     await using server = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
     await once(server, "listening");

@@ -9,6 +9,8 @@ import { countUnderKills } from "./trident-kills.ts";
 
 const seconds = Number(process.env.STORM_LAB_TRIDENT_KILL_SECONDS ?? 15);
 
-test("every word counts once, whatever is killed", { timeout: seconds * 2000 + timeouts.job }, (context) =>
-  countUnderKills(context, { seconds, database: (folder) => `sqlite:${folder}/counts.db` }),
+test(
+  "Trident counts every word exactly once in SQLite while processes are killed",
+  { timeout: seconds * 2000 + timeouts.job },
+  (context) => countUnderKills(context, { seconds, database: (folder) => `sqlite:${folder}/counts.db` }),
 );

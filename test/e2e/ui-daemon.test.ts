@@ -59,7 +59,7 @@ async function counted({ get }: Ui): Promise<string> {
 }
 
 describe("the ui daemon", () => {
-  it("answers every path of Storm's UI with Storm's fields, and as its OpenAPI document says", async () => {
+  it("serves every path of Storm's UI API with Storm's fields, and matches its OpenAPI document", async () => {
     await using lab = await clusterHome();
     const words = await withSecret(lab);
     await lab.up(...words.up);
@@ -109,7 +109,7 @@ describe("the ui daemon", () => {
     await withoutNimbus(ui);
   });
 
-  it("tells what happens as it happens, and what was missed meanwhile", async () => {
+  it("streams events live, and replays missed events on reconnect", async () => {
     await using lab = await clusterHome();
     await lab.up();
     const { url, get } = await uiOf(lab);
@@ -149,7 +149,7 @@ describe("the ui daemon", () => {
     assertEvery(again.all, ({ event }) => event === "happening", "what was missed, and no picture");
   });
 
-  it("follows tuples of a topology that is debugged, and reads what its event logger wrote", async () => {
+  it("traces the tuples of a topology in debug mode, and reads what its event logger wrote", async () => {
     await using lab = await clusterHome();
     await lab.up();
     const { url, get, post } = await uiOf(lab);

@@ -102,7 +102,7 @@ async function run(folder: TemporaryDirectory, args: readonly string[], exitCode
 
 describe("a topology in YAML", () => {
   for (const workers of ["1", "2"])
-    it(`runs to its end by storm-lab local, in ${workers} worker(s)`, async () => {
+    it(`runs to completion under storm-lab local, in ${workers} worker(s)`, async () => {
       await using folder = await temporaryDirectory();
       await writeFiles(folder, files);
       const output = await run(folder, ["local", ...flux, "--workers", workers, "--output", "json"]);
@@ -110,7 +110,7 @@ describe("a topology in YAML", () => {
       assert.deepEqual(counts, { a: 20, b: 10 });
     });
 
-  it("runs on a cluster, whose workers know neither the filter nor the environment", async () => {
+  it("runs on a cluster whose workers have neither the filter file nor the environment variables", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await writeFiles(lab.directory, { ...files, "dev.properties": `${files["dev.properties"]}ENV-TIMES = 10\n` });
@@ -154,7 +154,7 @@ describe("a topology in YAML", () => {
     );
   });
 
-  it("is refused in three lines that name the line", async () => {
+  it("is rejected when invalid, with a three-line error that names the file and line", async () => {
     await using folder = await temporaryDirectory();
     await writeFiles(folder, {
       ...files,

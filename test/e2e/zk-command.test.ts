@@ -85,7 +85,7 @@ describe("storm-lab zk", () => {
     assert.equal(await text("delete", "/mortal"), "deleted /mortal\n");
   });
 
-  it("shows a node's numbers in zkCli's words and as JSON", async () => {
+  it("prints a znode's stat in zkCli's format and as JSON", async () => {
     await text("create", "/numbers", "12345");
     assert.match(
       await text("stat", "/numbers"),
@@ -98,7 +98,7 @@ describe("storm-lab zk", () => {
     assert.match(await text("get", "-s", "/numbers"), /^12345\ncZxid/);
   });
 
-  it("unpacks what Storm packs, and lists bytes that are no text", async () => {
+  it("decompresses gzipped data, and prints binary data as a hex dump", async () => {
     const writer = openZooKeeper(runtime, { servers: address });
     await writer.create("/packed", gzipSync("words"));
     await writer.create("/bytes", Buffer.from([0, 1, 65]));
@@ -113,7 +113,7 @@ describe("storm-lab zk", () => {
     assert.equal(await text("get", "/none"), "");
   });
 
-  it("tells of changes as they come", async () => {
+  it("prints watch events as they occur", async () => {
     await text("create", "/watched", "0");
     await using watching = start("watch", "-R", "-n", "3", "/watched");
     await watching.line(/^watching \/watched$/, timeouts.process);
@@ -131,14 +131,14 @@ describe("storm-lab zk", () => {
     assert.deepEqual(JSON.parse(endless.stdout), { type: "NodeDataChanged", path: "/watched" });
   });
 
-  it("asks the four-letter words", async () => {
+  it("sends four-letter commands and prints their responses", async () => {
     assert.equal(await text("four-letter", "ruok"), "imok\n");
     assert.match(await text("four-letter", "srvr"), /^Zookeeper version: .*\n(.*\n)*Mode: standalone\n/);
     const { server: asked, word, answer } = await json("four-letter", "isro");
     assert.deepEqual([asked, word, answer], [address, "isro", "rw"]);
   });
 
-  it("tells which of several servers does not answer", async () => {
+  it("reports which of several servers does not respond", async () => {
     const nobody = `127.0.0.1:${await freePort()}`;
     const servers = `${nobody},${address}`;
     await using child = startStormLab(["zk", "four-letter", "ruok", "--server", servers], { env: plain });
@@ -146,7 +146,7 @@ describe("storm-lab zk", () => {
     assert.equal(child.stdout, `${nobody}\ndoes not answer\n\n${address}\nimok\n\n`);
   });
 
-  it("says what went wrong in three lines, with an exit code", async () => {
+  it("reports each failure as a three-line error with its exit code", async () => {
     await text("create", "/full/x", "-p");
     assert.equal(await error(11, "get", "/missing"), "SL-ZK-NO-NODE");
     assert.equal(await error(11, "ls", "/missing"), "SL-ZK-NO-NODE");
@@ -163,7 +163,7 @@ describe("storm-lab zk", () => {
     assert.equal(await error(2, "get", "/full", "--auth", "nocolon"), "SL-COMMAND-VALUE");
   });
 
-  it("says that nobody is there", async () => {
+  it("reports an unreachable server and an invalid connect string", async () => {
     const nobody = `127.0.0.1:${await freePort()}`;
     for (const words of [
       ["get", "/"],

@@ -52,7 +52,7 @@ async function withAdminPort(body: (port: number, stillServes: () => Promise<voi
 }
 
 describe("hostile bytes at the admin port", () => {
-  it("of every seeded kind end in an answer or a closed connection", async () => {
+  it("get a response or a closed connection, for every seed", async () => {
     await withAdminPort(async (port, stillServes) => {
       for (let seed = 1; seed <= 90; seed++) {
         const random = new SeededRandom(seed);
@@ -66,14 +66,14 @@ describe("hostile bytes at the admin port", () => {
     });
   });
 
-  it("without an end are refused once they are too many", async () => {
+  it("are refused with 431 once an unterminated header is too large", async () => {
     await withAdminPort(async (port) => {
       assert.match(await exchange(port, Buffer.alloc(20_000, "a")), /^HTTP\/1\.1 431 /);
       assert.match(await exchange(port, Buffer.alloc(4_000_000, "a")), /^$|^HTTP\/1\.1 431 /);
     });
   });
 
-  it("that never come keep nobody out", async () => {
+  it("do not block other clients when 60 connections stay silent", async () => {
     await withAdminPort(async (port, stillServes) => {
       const idle: Socket[] = [];
       try {

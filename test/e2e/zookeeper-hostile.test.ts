@@ -97,7 +97,7 @@ async function withServer(
 }
 
 describe("hostile bytes at the client port", () => {
-  it("of every seeded kind end in an answer or a closed connection", async () => {
+  it("end in a closed connection while the server keeps serving, for every seed", async () => {
     await withServer(async ({ clientPort }, _child, stillServes) => {
       for (let seed = 1; seed <= 150; seed++) {
         const random = new SeededRandom(seed);
@@ -120,7 +120,7 @@ describe("hostile bytes at the client port", () => {
     });
   });
 
-  it("that announce too much are refused before anything is kept for them", async () => {
+  it("close the connection as soon as they announce an oversized or negative packet length", async () => {
     await withServer(async ({ clientPort }) => {
       for (const length of [0x7fff_ffff, -1, 0x10_0000]) {
         const raw = await Raw.open(clientPort);
@@ -132,7 +132,7 @@ describe("hostile bytes at the client port", () => {
     });
   });
 
-  it("that stop in the middle of a packet hold up nobody", async () => {
+  it("do not block other clients when they stop in the middle of a packet", async () => {
     await withServer(async ({ clientPort }, _child, stillServes) => {
       const halves = await Promise.all(Array.from({ length: 50 }, () => Raw.open(clientPort)));
       for (const [index, raw] of halves.entries()) raw.socket.write(Buffer.from(connect.subarray(0, 1 + (index % 40))));
@@ -141,7 +141,7 @@ describe("hostile bytes at the client port", () => {
     });
   });
 
-  it("come back one by one in order, however they are cut", async () => {
+  it("get all responses when valid packets are split into 3-byte chunks", async () => {
     await withServer(async ({ clientPort }) => {
       const raw = await Raw.open(clientPort);
       const bytes = Buffer.concat([connect, ...Array.from({ length: 50 }, () => ping)]);
@@ -153,7 +153,7 @@ describe("hostile bytes at the client port", () => {
 });
 
 describe("a client that does not read", () => {
-  it("costs bounded memory, gets everything once it reads, and holds up nobody", async () => {
+  it("costs bounded memory, gets all responses once it reads, and blocks no other client", async () => {
     await withServer(async (zookeeper, child, stillServes) => {
       await using client = zookeeper.client();
       await client.create("/large", Buffer.alloc(500_000, "x"));
@@ -174,7 +174,7 @@ describe("a client that does not read", () => {
     });
   });
 
-  it("may have a thousand idle neighbours", async () => {
+  it("costs little memory and blocks no other client, even with 1,000 idle connections", async () => {
     await withServer(async ({ clientPort }, child, stillServes) => {
       const before = residentMiB(child);
       const idle: Raw[] = [];
@@ -194,8 +194,8 @@ describe("a client that does not read", () => {
   });
 });
 
-describe("limits", () => {
-  it("of connections per client address are kept, and said in the log", async () => {
+describe("the ZooKeeper server's connection limits", () => {
+  it("refuse and log connections beyond maxClientCnxns from one address", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["maxClientCnxns=3"]);
     await using child = await zookeeper.serving();
@@ -211,7 +211,7 @@ describe("limits", () => {
     await child.kill();
   });
 
-  it("end connections that never say who they are", async () => {
+  it("close a connection that opens no session within the timeout", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["nio.sessionlessCnxnTimeout=500"]);
     await using child = await zookeeper.serving();
@@ -222,7 +222,7 @@ describe("limits", () => {
 });
 
 describe("connections that have ended", () => {
-  it("leave nothing open, however they ended", async () => {
+  it("leak no file descriptors, however they ended", async () => {
     await withServer(async ({ clientPort }, child, stillServes) => {
       const open = (): number => readdirSync(`/proc/${child.pid}/fd`).length;
       const before = open();

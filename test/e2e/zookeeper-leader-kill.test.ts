@@ -58,7 +58,7 @@ async function killLeaders(ensemble: ContractEnsemble): Promise<number[]> {
   return tookMs;
 }
 
-test("nothing acknowledged is lost when leaders are killed under writers", {
+test("no acknowledged write is lost when ZooKeeper leaders are killed during writes", {
   timeout: seconds * 1000 + timeouts.cluster,
 }, async (context) => {
   const ensemble = await startOurs(3);

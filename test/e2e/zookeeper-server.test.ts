@@ -13,7 +13,7 @@ function word(port: number, name: string): Promise<string> {
 }
 
 describe("storm-lab zookeeper", () => {
-  it("serves a client, ends on SIGTERM in good order, and has everything after the next start", async () => {
+  it("serves a client, shuts down gracefully on SIGTERM, and keeps its data across a restart", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
     {
@@ -135,7 +135,7 @@ describe("storm-lab zookeeper", () => {
     await child.kill();
   });
 
-  it("keeps words to itself that are not on the whitelist", async () => {
+  it("refuses four-letter commands that are not on the whitelist", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["4lw.commands.whitelist=ruok,conf"]);
     await using child = await zookeeper.serving();
@@ -148,7 +148,7 @@ describe("storm-lab zookeeper", () => {
     await child.kill();
   });
 
-  it("writes its number where --pid-file says, also from the folder that it runs in", async () => {
+  it("writes its pid to a relative --pid-file, and refuses a second start with the same file", async () => {
     await using directory = await temporaryDirectory();
     await ZooKeeperProcess.prepare(directory);
     const words = ["zookeeper", "--config", "zoo.cfg", "--pid-file", "zookeeper.pid"];
@@ -164,7 +164,7 @@ describe("storm-lab zookeeper", () => {
     await child.kill();
   });
 
-  it("writes nothing into its folders that Apache ZooKeeper would take for something else", async () => {
+  it("writes no file into its data folder that Apache ZooKeeper would misread", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
     await using child = await zookeeper.serving();

@@ -20,7 +20,7 @@ const preflight = 3;
 const conflict = 5;
 
 describe("storm-lab zookeeper refuses to start", () => {
-  it("without zoo.cfg, and sees the sample beside it", async () => {
+  it("without zoo.cfg, and suggests copying zoo_sample.cfg", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
     await rename(zookeeper.config, directory.join("zoo_sample.cfg"));
@@ -31,7 +31,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     assert.match(words, /try\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
   });
 
-  it("with an unknown key, and names the one that was meant", async () => {
+  it("with an unknown key, and suggests the right one", async () => {
     await using directory = await temporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["maxClientConns=10"]);
     await using child = zookeeper.start();
@@ -66,7 +66,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     );
   });
 
-  it("as a member of an ensemble without myid, or with a number that no line has", async () => {
+  it("as an ensemble member without myid, or with a myid that no server line has", async () => {
     await using directory = await temporaryDirectory();
     const ports = await freePorts(4);
     const lines = [
@@ -83,7 +83,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     assert.match(await refusal(wrong, preflight), /SL-ZK-MYID .*holds "3", which no server line has/);
   });
 
-  it("as a member whose place is taken, or whose line names another machine", async () => {
+  it("as a member whose election port is in use, or whose server line names another machine", async () => {
     await using directory = await temporaryDirectory();
     const [busyPort, other] = await freePorts(2);
     const lines = (host: string): string[] => [

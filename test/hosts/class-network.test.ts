@@ -5,7 +5,7 @@ import { meetingOf } from "../../labs/class/index.ts";
 import { startProcess, stormLabWords, temporaryDirectory, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
-it("class serve says that it is alone, and gives a new word when a network appears", {
+it("class serve warns when it has only loopback, and prints a new join code when a network appears", {
   skip: hostsSkipped,
 }, async () => {
   await using home = await temporaryDirectory();

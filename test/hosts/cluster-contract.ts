@@ -32,12 +32,12 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
   const run = (...words: string[]): Promise<string> => outputOf(steering().stormLab(...words), timeouts.largeCluster);
   const rows = async () => JSON.parse(await run("ps", "-o", "json")) as Row[];
 
-  it("shows its plan and does nothing", async () => {
+  it("prints its plan with up --dry-run, and creates nothing", async () => {
     assert.match(await run("up", "--dry-run"), new RegExp(`${on("node3")}start .*zookeeper3 \\(.+supervisor2`));
     assert.match(await run("clusters"), /^no clusters/);
   });
 
-  it("comes up on all hosts, and the second time does nothing", async () => {
+  it("starts on all hosts, and a second up does nothing", async () => {
     assert.match(await run("up", "--yes"), /^create the cluster three\n/);
     const before = await rows();
     assert.deepEqual(
@@ -52,18 +52,18 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     assert.deepEqual(await rows(), before);
   });
 
-  it("is well, as the doctor says", async () => {
+  it("passes the doctor's checks", async () => {
     assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
   });
 
-  it("runs a topology, whose logs are read here", async () => {
+  it("runs a topology, and its logs can be read from this machine", async () => {
     await run("submit", steering().topology);
     assert.match(await run("list"), /word-count +ACTIVE/);
     assert.match(await run("logs", "nimbus"), /Activating word-count/);
   });
 
   if (!isHere)
-    it("lets a person work on a node", async () => {
+    it("runs a command on a node with storm-lab ssh", async () => {
       const [name, ...table] = (await run("ssh", "node2", "hostname && storm-lab ps")).trimEnd().split("\n");
       assert.equal(name, "node2");
       assert.match(table.join("\n"), /^zookeeper2 .+running/m);
@@ -71,7 +71,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     });
 
   if (!isHere)
-    it("runs a Java topology where there is Java, with the jars of Apache Storm that it is given once", async () => {
+    it("runs a Java topology on the nodes that have Java, and receives Apache Storm's jars once", async () => {
       const { javaNodes } = steering();
       await using folder = await temporaryDirectory();
       const words = [await wordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
@@ -88,7 +88,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
       await run("kill", "java-words", "-w", "0");
     });
 
-  it("is told to stop a process, misses it, and mends itself", async () => {
+  it("stops a process on request, which the doctor reports and up restarts", async () => {
     assert.equal(await run("stop", "supervisor2"), "stopped supervisor2\n");
     assert.equal((await rows()).find(({ id }) => id === "supervisor2")?.state, "stopped");
     await using doctor = steering().stormLab("doctor");
@@ -97,7 +97,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     assert.match(await run("up", "--yes"), new RegExp(`✓ ${on("node3")}start supervisor2`));
   });
 
-  it("is cut in two, and whole again", async () => {
+  it("loses a supervisor in a partition, and regains it after fault heal", async () => {
     await run("fault", "partition", "node3");
     await eventually(
       async () => /supervisors: 1 of 2/.test(await run("status")) || undefined,
@@ -113,7 +113,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
   });
 
   if (!isHere)
-    it("gives a host the program anew, and starts what the old one ran", async () => {
+    it("reinstalls storm-lab on a host with another version, and restarts only that host's processes", async () => {
       await changeProgram();
       const text = await run("up", "--yes");
       assert.match(text, /^upgrade the cluster three, node by node\n/);
@@ -123,7 +123,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
       assert.match(await run("list"), /word-count +ACTIVE/);
     });
 
-  it("grows and shrinks", async () => {
+  it("scales down its slots and nodes, and leaves nothing on a removed node", async () => {
     await run("scale", "slots=2", "--yes");
     await eventually(
       async () => {
@@ -141,7 +141,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     assert.deepEqual(await steering().left("node3"), []);
   });
 
-  it("goes, and leaves nothing", async () => {
+  it("is removed by down, and leaves nothing behind", async () => {
     assert.match(await run("down", "--yes"), /The cluster three is gone\.\n$/);
     assert.deepEqual(await steering().left(), []);
   });

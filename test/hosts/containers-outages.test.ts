@@ -8,7 +8,7 @@ import { outagesContract } from "./outages-contract.ts";
 const nodes = ["node1", "node2", "node3"];
 const containerOf = (node: string) => `storm-lab-three-${node}`;
 
-describe("a word count in containers that are not always there", { skip: hostsSkipped }, () => {
+describe("a word count in containers with outages", { skip: hostsSkipped }, () => {
   let lab: ContainerLab;
   before(async () => {
     lab = await startContainerLab();

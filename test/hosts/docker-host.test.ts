@@ -2,4 +2,4 @@ import { describe } from "node:test";
 import { hostInContainer } from "./host-in-container.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
-describe("a host that is a container of Docker", { skip: hostsSkipped }, () => hostInContainer("Docker"));
+describe("a host that is a Docker container", { skip: hostsSkipped }, () => hostInContainer("Docker"));

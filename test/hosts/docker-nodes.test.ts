@@ -2,4 +2,4 @@ import { describe } from "node:test";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { nodesInContainers } from "./nodes-in-containers.ts";
 
-describe("nodes that are containers of Docker", { skip: hostsSkipped }, () => nodesInContainers("Docker"));
+describe("nodes that are Docker containers", { skip: hostsSkipped }, () => nodesInContainers("Docker"));

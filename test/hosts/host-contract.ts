@@ -27,7 +27,7 @@ export function hostContract(open: () => Promise<Host>): void {
 
   const sh = (script: string, ...words: readonly string[]) => host.run(["sh", "-c", script, "sh", ...words]);
 
-  it("gives a person a shell, as wide as the terminal", async () => {
+  it("opens an interactive shell with the terminal's size", async () => {
     const output = new PassThrough().setEncoding("utf8");
     const input = new PassThrough();
     let text = "";
@@ -47,22 +47,22 @@ export function hostContract(open: () => Promise<Host>): void {
   });
 
   describe("runs a program", () => {
-    it("and tells its exit code and what it said", async () => {
+    it("and returns its exit code, stdout and stderr", async () => {
       assert.deepEqual(await sh("echo out; echo err >&2; exit 7"), { code: 7, stdout: "out\n", stderr: "err\n" });
       assert.deepEqual(await sh("printf 'no end'"), { code: 0, stdout: "no end", stderr: "" });
     });
 
-    it("that does not exist, with the exit code of a shell", async () => {
+    it("and returns exit code 127 when it does not exist", async () => {
       const { code, stderr } = await host.run(["storm-lab-no-such-program"]);
       assert.equal(code, 127);
       assert.match(stderr, /storm-lab-no-such-program/);
     });
 
-    it("that a signal ends, without an exit code", async () => {
+    it("and returns no exit code when a signal kills it", async () => {
       assert.equal((await sh("kill -KILL $$")).code, null);
     });
 
-    it("with its words as they are", async () => {
+    it("and passes its args unchanged", async () => {
       const words = [
         "two words",
         "",
@@ -78,14 +78,14 @@ export function hostContract(open: () => Promise<Host>): void {
       assert.equal(stdout, words.map((word) => `<${word}>`).join(""));
     });
 
-    it("with input, which then ends", async () => {
+    it("and passes it input, followed by end of file", async () => {
       const input = "first\nsecond\n汉字\n".repeat(50_000);
       const { stdout } = await host.run(["cat"], { input });
       assert.equal(stdout, input);
       assert.equal((await host.run(["cat"])).stdout, "");
     });
 
-    it("with an environment that no other user sees in the list of processes", async () => {
+    it("with an environment that does not show in the process list", async () => {
       const secret = "it's $HOME\nand a second line";
       const env = { STORM_LAB_TEST_SECRET: secret, STORM_LAB_TEST_EMPTY: "" };
       const script =
@@ -95,7 +95,7 @@ export function hostContract(open: () => Promise<Host>): void {
       assert.equal(stdout.split("and a second line").length, 2);
     });
 
-    it("and hands on its lines as they come", async () => {
+    it("and streams its output line by line", async () => {
       const lines: string[] = [];
       const first = Promise.withResolvers<void>();
       const ending = new AbortController();
@@ -113,7 +113,7 @@ export function hostContract(open: () => Promise<Host>): void {
       await deadline(assert.rejects(running), timeouts.process, "the end of what was given up");
     });
 
-    it("that says a lot", async () => {
+    it("and captures 8 MB of output completely", async () => {
       let lines = 0;
       const { stdout } = await host.run(["sh", "-c", "yes 0123456789abcde | head -c 8000000"], {
         onLine: (line) => {
@@ -125,7 +125,7 @@ export function hostContract(open: () => Promise<Host>): void {
       assert.equal(lines, 500_000);
     });
 
-    it("many times at once", async () => {
+    it("30 times concurrently, and returns each exit code", async () => {
       const ended = await Promise.all(Array.from({ length: 30 }, (_, index) => sh(`exit ${index}`)));
       assert.deepEqual(
         ended.map(({ code }) => code),
@@ -133,7 +133,7 @@ export function hostContract(open: () => Promise<Host>): void {
       );
     });
 
-    it("and ends it, and what it started, when it is given up", async () => {
+    it("and kills it and its children on abort", async () => {
       const begun = Promise.withResolvers<string>();
       const ending = new AbortController();
       const script = "sleep 1000 & echo $! $$; wait";
@@ -148,10 +148,10 @@ export function hostContract(open: () => Promise<Host>): void {
     });
   });
 
-  describe("takes a file", () => {
+  describe("uploads a file", () => {
     const content = randomBytes(fileBytes);
 
-    it("to a folder that is not there, with its mode", async () => {
+    it("into a folder that does not exist yet, with its mode", async () => {
       const there = `${host.home}/contract/new folder/it's.sh`;
       await writeFile(local.join("program"), "#!/bin/sh\necho it runs\n");
       await host.upload(local.join("program"), there, { mode: 0o755 });
@@ -164,7 +164,7 @@ export function hostContract(open: () => Promise<Host>): void {
       assert.equal((await sh('wc -c <"$1"', `${host.home}/contract/empty`)).stdout.trim(), "0");
     });
 
-    it("goes on after a cut where it was", async () => {
+    it("and resumes at the same offset after an interruption", async () => {
       const there = `${host.home}/contract/cut`;
       await writeFile(local.join("cut"), content);
       const cut = new AbortController();
@@ -180,7 +180,7 @@ export function hostContract(open: () => Promise<Host>): void {
       await assertSame(there, content);
     });
 
-    it("once: what is there already is not sent again", async () => {
+    it("only once: an identical remote file is not sent again", async () => {
       const there = `${host.home}/contract/cut`;
       const inode = async () => (await sh('ls -i "$1"', there)).stdout;
       const before = await inode();
@@ -188,7 +188,7 @@ export function hostContract(open: () => Promise<Host>): void {
       assert.equal(await inode(), before);
     });
 
-    it("in place of another, also when a part of a third one lies there", async () => {
+    it("over an existing one, even when a partial upload of a different file is there", async () => {
       const there = `${host.home}/contract/cut`;
       const changed = Buffer.from(content);
       changed.writeUInt8(changed.readUInt8(9) ^ 1, 9);

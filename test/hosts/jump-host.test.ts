@@ -50,7 +50,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     }
   });
 
-  it("takes a topology, and tells how it is", async () => {
+  it("accepts a topology, and responds to list, status, zk and doctor", async () => {
     await run("submit", join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"));
     assert.match(await run("list"), /word-count +ACTIVE/);
     const status = await run("status", "--exit-code");
@@ -61,7 +61,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
   });
 
-  it("is followed by the dashboard, line by line and on a terminal", async () => {
+  it("is shown by the dashboard, as plain lines and on a terminal", async () => {
     await using lines = startStormLab(lab, "dashboard");
     await lines.line(/nimbus: \S+ leads/, timeouts.largeCluster);
     lines.signal("SIGINT");
@@ -73,7 +73,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     assert.equal(await screen.exit(), 0);
   });
 
-  it("shows soon which host is off, and how the others are", async () => {
+  it("reports quickly which host is off, and the state of the others", async () => {
     const startMs = runtime.clock.monotonicMs();
     await run("ps");
     const soonMs = runtime.clock.monotonicMs() - startMs + offMs;

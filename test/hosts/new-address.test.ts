@@ -104,7 +104,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await waitUntilHealthy();
   });
 
-  it("does not call a cluster up whose ZooKeeper server runs and does not serve", async () => {
+  it("fails up when a ZooKeeper server is running but not serving", async () => {
     await run("pause", "zookeeper2");
     await using up = startStormLab(lab, "up");
     await up.assertExit(6, timeouts.largeCluster);

@@ -51,7 +51,7 @@ export function nodesInContainers(kind: EngineKind): void {
     return stdout.trim();
   };
 
-  it("find each other by name, and this machine finds their published ports", async () => {
+  it("resolve each other by name, and their published ports are reachable from this machine", async () => {
     const [node1, node2] = await open();
     const up = Promise.withResolvers<string>();
     const ending = new AbortController();
@@ -81,13 +81,13 @@ export function nodesInContainers(kind: EngineKind): void {
     }
   });
 
-  it("have their limits", async () => {
+  it("have the configured memory limit", async () => {
     const [node1] = await open();
     const files = "cat /sys/fs/cgroup/memory/memory.limit_in_bytes /sys/fs/cgroup/memory.max 2>/dev/null";
     assert.equal((await node1.run(["sh", "-c", files])).stdout.trim(), String(limits.memoryBytes));
   });
 
-  it("are left alone when they are as they should be", async () => {
+  it("are not restarted when they already match the configuration", async () => {
     const before = await docker("ps", "--quiet", "--no-trunc");
     const started = await docker("inspect", "--format", "{{.State.StartedAt}}", ...before.split("\n"));
     await open();
@@ -95,7 +95,7 @@ export function nodesInContainers(kind: EngineKind): void {
     assert.equal(await docker("inspect", "--format", "{{.State.StartedAt}}", ...before.split("\n")), started);
   });
 
-  it("are ended in order, told as lost, and started again with their data", async () => {
+  it("stop gracefully, are reported as lost, and restart with their data", async () => {
     const [node1] = await open();
     const up = Promise.withResolvers<string>();
     const script = "trap 'echo in order >\"$STORM_LAB_HOME/end\"; exit 0' TERM; echo up; while :; do sleep 0.1; done";
@@ -109,20 +109,20 @@ export function nodesInContainers(kind: EngineKind): void {
     assert.equal(await said(again, "cat", `${again.home}/end`), "in order");
   });
 
-  it("go on when they were paused", async () => {
+  it("are resumed when they were paused", async () => {
     await docker("pause", "storm-lab-c1-node1");
     const [node1] = await open();
     assert.equal(await said(node1, "echo", "on"), "on");
   });
 
-  it("take in processes that lost their parent", async () => {
+  it("reap orphaned processes", async () => {
     const [node1] = await open();
     const orphan = await said(node1, "sh", "-c", "(sleep 0.01 >/dev/null & echo $!)");
     const gone = `while kill -0 ${orphan} 2>/dev/null; do sleep 0.01; done`;
     await deadline(node1.run(["sh", "-c", gone]), timeouts.command, "the end of an orphan");
   });
 
-  it("are unwell when a daemon has died", async () => {
+  it("fail their health check when a daemon has died", async () => {
     const [node1] = await open();
     const check = JSON.parse(
       await docker("inspect", "--format", "{{json .Config.Healthcheck.Test}}", "storm-lab-c1-node1"),
@@ -134,7 +134,7 @@ export function nodesInContainers(kind: EngineKind): void {
     assert.deepEqual(await node1.run(words), { code: 1, stdout: "died: nimbus1\n", stderr: "" });
   });
 
-  it("are made anew when they are wanted otherwise, end in order, and keep their data", async () => {
+  it("are recreated when their configuration changes, and keep their data", async () => {
     const [node1] = await open();
     const up = Promise.withResolvers<string>();
     const script = "trap 'echo once more >\"$STORM_LAB_HOME/end\"; exit 0' TERM; echo up; while :; do sleep 0.1; done";
@@ -148,14 +148,14 @@ export function nodesInContainers(kind: EngineKind): void {
     assert.match(ports, /"127\.0\.0\.2"/);
   });
 
-  it("cannot have a port that another cluster has, and then take another one", async () => {
+  it("fail with SL-CONTAINER-PORT on another cluster's port, and start on another address", async () => {
     await assert.rejects(open({ cluster: "c2", at: "127.0.0.2" }), { code: "SL-CONTAINER-PORT" });
     const [node1] = await open({ cluster: "c2", at: "127.0.0.3" });
     assert.equal(await said(node1, "hostname"), "node1");
     await remove("c2");
   });
 
-  it("are made once by two at once", async () => {
+  it("are created only once by two concurrent calls", async () => {
     const at = "127.0.0.4";
     const [[one], [other]] = await Promise.all([open({ cluster: "c3", at }), open({ cluster: "c3", at })]);
     assert.equal(await said(one, "storm-lab", "-p", "os.hostname()"), "node1");
@@ -164,7 +164,7 @@ export function nodesInContainers(kind: EngineKind): void {
     await Promise.all([remove("c3"), remove("c3")]);
   });
 
-  it("go and leave their data, or nothing", async () => {
+  it("are removed with their data kept, or completely", async () => {
     await remove("c1", { keepData: true });
     const [node1] = await open();
     assert.equal(await said(node1, "cat", `${node1.home}/end`), "once more");

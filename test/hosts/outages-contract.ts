@@ -53,7 +53,7 @@ export function outagesContract(machines: () => UnsteadyMachines): void {
     return `${name}: ${sentences} sentences acked; ${account.replays} replays counted ${account.surplus} words more`;
   }
 
-  it("loses nothing while the cable of a machine is out", async (context) => {
+  it("loses nothing while a host's network cable is unplugged", async (context) => {
     const told = await underWordCount("cable", cutSeconds + 10, async () => {
       await machines().unplug("node3");
       await new Promise<void>((resolve) => runtime.timers.after(cutSeconds * 1000, resolve));
@@ -72,7 +72,7 @@ export function outagesContract(machines: () => UnsteadyMachines): void {
     context.diagnostic(told);
   });
 
-  it("loses nothing while another version of the program takes over", async (context) => {
+  it("loses nothing during an upgrade of storm-lab", async (context) => {
     const told = await underWordCount("upgrade", 30, async () => {
       await machines().changePrograms();
       const text = await run("upgrade", "--yes");

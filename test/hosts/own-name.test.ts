@@ -82,12 +82,12 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
     assert.match(up.stderr, /SL-DOCTOR-HOST-LOOPBACK node1: its own name node1 leads to 127\.0\.1\.1 there/);
   }
 
-  it("are named by the first up", async () => {
+  it("are reported by the first up", async () => {
     await mapOwnNames("loopback");
     await assertUpNamesHost();
   });
 
-  it("are named by a later up, and the next up heals the cluster once the names are right", async () => {
+  it("are reported by a later up, and the next up heals the cluster once the names are right", async () => {
     await mapOwnNames("network");
     await run("up", "--yes");
     await run("stop");

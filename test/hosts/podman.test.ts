@@ -7,5 +7,5 @@ import { hostInContainer } from "./host-in-container.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { nodesInContainers } from "./nodes-in-containers.ts";
 
-describe("a host that is a container of Podman", { skip: hostsSkipped }, () => hostInContainer("Podman"));
-describe("nodes that are containers of Podman", { skip: hostsSkipped }, () => nodesInContainers("Podman"));
+describe("a host that is a Podman container", { skip: hostsSkipped }, () => hostInContainer("Podman"));
+describe("nodes that are Podman containers", { skip: hostsSkipped }, () => nodesInContainers("Podman"));

@@ -11,7 +11,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
-describe("hosts before a cluster", { skip: hostsSkipped }, () => {
+describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
   const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let lab: SshHosts;
   before(async () => {
@@ -32,7 +32,7 @@ describe("hosts before a cluster", { skip: hostsSkipped }, () => {
     return await work(host);
   };
 
-  it("are told of one by one, and fit", async () => {
+  it("list each host with its resources, and pass for suitable hosts", async () => {
     const text = await stormLab(0, "doctor", "cluster.yaml");
     for (const { name, address } of lab.hosts)
       assert.match(
@@ -42,7 +42,7 @@ describe("hosts before a cluster", { skip: hostsSkipped }, () => {
     assert.match(text, /Nothing is wrong\./);
   });
 
-  it("keep up from beginning when one is not fit, and say what is wrong with each", async () => {
+  it("stop up before it installs anything when a host is unsuitable, and report each host's problem", async () => {
     const listener = new AbortController();
     await asRoot(2, async (host) => {
       const began = Promise.withResolvers<void>();
@@ -68,7 +68,7 @@ describe("hosts before a cluster", { skip: hostsSkipped }, () => {
     await asRoot(3, (host) => host.run(["umount", hostsHome]));
   });
 
-  it("have to have what Apache's own programs need", async () => {
+  it("require Java and the configured Apache Storm folder for the apache-storm engine", async () => {
     await writeClusterFile(lab, "engine: apache-storm\n");
     await asRoot(3, (host) => host.run(["mount", "-t", "tmpfs", "none", "/usr/lib/jvm"]));
     const error = await stormLab(3, "up", "--yes");
@@ -81,7 +81,7 @@ describe("hosts before a cluster", { skip: hostsSkipped }, () => {
     );
   });
 
-  it("have to know each other by the names that the cluster's file says", async () => {
+  it("require that the hosts resolve each other by the names in cluster.yaml", async () => {
     const names = lab.hosts.map(({ address }, index) => ({ alias: `storm${index + 1}`, address }));
     const config = names.map(({ alias, address }) => `Host ${alias}\nHostName ${address}\n`).join("");
     await writeFile(join(lab.localHome, ".ssh", "config"), config);

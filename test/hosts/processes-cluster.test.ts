@@ -6,7 +6,7 @@ import { clusterContract } from "./cluster-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { program } from "./steering.ts";
 
-describe("a cluster of processes of this machine", { skip: hostsSkipped }, () => {
+describe("a cluster of processes on this machine", { skip: hostsSkipped }, () => {
   let home: TemporaryDirectory;
   before(async () => {
     home = await temporaryDirectory();

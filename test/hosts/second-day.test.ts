@@ -22,7 +22,7 @@ const pauseMs = Number(process.env.STORM_LAB_PAUSE_SECONDS ?? 15) * 1000;
 const javaPerSecond = 10;
 const linesInBatch = 100;
 
-describe("two word counts on the second day of three hosts", { skip: hostsSkipped }, () => {
+describe("two word counts on three hosts with outages", { skip: hostsSkipped }, () => {
   let lab: NamedHosts;
   let outages: Outages;
   let file: CountedFile;
@@ -76,7 +76,7 @@ describe("two word counts on the second day of three hosts", { skip: hostsSkippe
     while (left.length > 0) {
       const name = must(left.splice(random.below(left.length), 1)[0], "an outage");
       const index = random.below(3);
-      it(`loses nothing through ${name} (seed ${seed}, node${index + 1})`, async (context) => {
+      it(`lose nothing through ${name} (seed ${seed}, node${index + 1})`, async (context) => {
         const startMs = clock.monotonicMs();
         file.append(linesInBatch);
         const check = await outages.cause(name, must(lab.hosts[index], "a host"));
@@ -88,7 +88,7 @@ describe("two word counts on the second day of three hosts", { skip: hostsSkippe
     }
   }
 
-  it("has acked every sentence that Java has emitted, each after its words were counted", async (context) => {
+  it("have acked every sentence that the Java topology emitted, each after its words were counted", async (context) => {
     await acked.look();
     const highest = Math.max(...acked.sentences);
     const isGapless = async () => {

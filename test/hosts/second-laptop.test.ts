@@ -9,7 +9,7 @@ import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
-describe("a cluster on hosts that this machine has not made", { skip: hostsSkipped }, () => {
+describe("a cluster on hosts that another machine created", { skip: hostsSkipped }, () => {
   let first: SshHosts;
   let second: SshHosts;
   let processes: string;
@@ -45,7 +45,7 @@ describe("a cluster on hosts that this machine has not made", { skip: hostsSkipp
     assert.equal(await listProcesses(), processes);
   });
 
-  it("keeps its password when init has made another one here", async () => {
+  it("keeps its password when init has generated another one on this machine", async () => {
     await resetSecond();
     const hosts = first.hosts.map(({ address }) => `${hostUser.name}@${address}`).join(",");
     await run(second, "init", "--hosts", hosts, "--name", "three", "--file", "other.yaml");

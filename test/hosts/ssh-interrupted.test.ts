@@ -11,7 +11,7 @@ import { hostsHome, program, startKnownHosts } from "./steering.ts";
 
 const ctrlC = "\u0003";
 
-describe("a cluster whose hosts are being given the program", { skip: hostsSkipped }, () => {
+describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts();
@@ -27,7 +27,7 @@ describe("a cluster whose hosts are being given the program", { skip: hostsSkipp
     );
   const there = () => lab.hosts.map(({ disk }) => join(disk, hostsHome, "bin", "storm-lab"));
 
-  it("shows how far it is; after Ctrl-C the same command goes on", async () => {
+  it("shows its progress, and resumes after Ctrl-C when it is run again", async () => {
     await using first = onTerminal("up", "--yes");
     await first.until(/node1: put storm-lab at \S+ {2}[1-9]\d* %\n/);
     first.type(ctrlC);

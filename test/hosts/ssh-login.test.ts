@@ -56,14 +56,14 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     return file;
   };
 
-  it("takes the key of the user", async () => {
+  it("uses the user's default key", async () => {
     await using host = await open();
     assert.equal(host.address, node1.address);
     assert.equal(host.home, `/home/${user}/.storm-lab`);
     assert.equal((await host.run(["hostname"])).stdout, "node1\n");
   });
 
-  it("takes what is left out from ~/.ssh/config, and goes through jump hosts", async () => {
+  it("reads missing settings from ~/.ssh/config, and connects through jump hosts", async () => {
     const [, node2, node3] = lab.hosts;
     const lines = [`Host last`, `HostName ${node3?.address}`, `User ${user}`, "ProxyJump first"];
     const jump = ["Host first", `HostName ${node2?.address}`, `User ${user}`];
@@ -75,7 +75,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     assert.match(stdout, new RegExp(`^node3\n${node2?.address} `));
   });
 
-  it("says what was refused, and what the host takes", async () => {
+  it("reports which keys were refused, and which methods the host accepts", async () => {
     const other = otherKey("ed25519");
     const text = await refusal("SL-HOST-LOGIN", { identityFiles: [other] });
     assert.ok(text.includes(`it refused all of these: ${other}; it accepts: publickey, password`), text);
@@ -85,7 +85,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     assert.match(await refusal("SL-HOST-LOGIN"), /no key and no password for it/);
   });
 
-  it("asks for a password when no key opens, and again when it was wrong", async () => {
+  it("asks for a password when no key works, and again when it was wrong", async () => {
     forgetKeys();
     const asked: unknown[] = [];
     const answers = ["wrong", password];
@@ -106,7 +106,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     assert.equal(attempts, 3);
   });
 
-  it("opens a key that is locked by a passphrase", async () => {
+  it("unlocks a key that is protected by a passphrase", async () => {
     const locked = otherKey("ecdsa", "open sesame");
     const keys = join(node1.disk, "home", user, ".ssh", "authorized_keys");
     const before = readFileSync(keys);
@@ -119,7 +119,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     writeFileSync(keys, before);
   });
 
-  it("takes keys from an agent, and passes over one that has gone", async () => {
+  it("uses keys from an SSH agent, and skips an agent that has died", async () => {
     const agentSocket = join(home, "agent");
     const key = join(home, ".ssh", "id_ed25519");
     const localUser = { name: "me", home, agentSocket };
@@ -137,7 +137,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
 
   for (const shell of ["/bin/sh", "/usr/bin/zsh", "/usr/bin/fish"]) {
     const skip = existsSync(shell) ? false : `there is no ${shell}`;
-    it(`runs the same words where the user's shell is ${shell}`, { skip }, async () => {
+    it(`passes args unchanged when the user's shell is ${shell}`, { skip }, async () => {
       node1.setShell(shell);
       try {
         await using host = await open();
@@ -159,10 +159,10 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     });
   }
 
-  describe("to a machine that was never seen", () => {
+  describe("to an unknown host", () => {
     const login = ["-o", "BatchMode=yes", "-o", "StrictHostKeyChecking=yes"];
 
-    it("is refused unless somebody knows its fingerprint", async () => {
+    it("is refused unless its fingerprint is accepted", async () => {
       writeFileSync(knownHosts, "");
       assert.match(await refusal("SL-HOST-KEY-UNKNOWN"), /SHA256:[\w+/]{43} \(ssh-ed25519\)/);
       await refusal("SL-HOST-KEY-UNKNOWN", { acceptHostKey: async () => false });
@@ -170,7 +170,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     });
 
     for (const hashing of ["no", "yes"]) {
-      it(`is remembered as OpenSSH does, with HashKnownHosts ${hashing}`, async () => {
+      it(`records the host key as OpenSSH does, with HashKnownHosts ${hashing}`, async () => {
         writeFileSync(knownHosts, "# no line end");
         writeFileSync(join(home, ".ssh", "config"), `HashKnownHosts ${hashing}\n`);
         const shown: string[] = [];
@@ -191,7 +191,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     }
   });
 
-  it("is refused where the host key has changed, whoever would accept it, and shows both fingerprints", async () => {
+  it("is refused without a prompt when the host key has changed, and shows both fingerprints", async () => {
     const other = readFileSync(`${otherKey("ed25519")}.pub`, "utf8");
     writeFileSync(knownHosts, `\n${node1.address} ${other}`);
     const never = async () => assert.fail("nobody is asked");
@@ -205,7 +205,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     assert.match(await refusal("SL-HOST-KEY-CHANGED", { acceptHostKey: never }), /revoked/);
   });
 
-  it("needs no password any more after setUpKeys, and does again when that is undone", async () => {
+  it("needs no password after key setup, and fails again once the key is removed from the host", async () => {
     forgetKeys();
     rmSync(join(node1.disk, "home", user, ".ssh"), { recursive: true });
     let asked = 0;

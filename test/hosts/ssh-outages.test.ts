@@ -6,7 +6,7 @@ import { outagesContract } from "./outages-contract.ts";
 import type { SshHostMachine, SshHosts } from "./ssh-hosts.ts";
 import { changeProgram, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
-describe("a word count on hosts over SSH that are not always there", { skip: hostsSkipped }, () => {
+describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts();

@@ -43,7 +43,7 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
     return rows.map(({ id, state }) => `${id} ${state}`);
   };
 
-  it("is written by init, and says what is missing on hosts that have nothing yet", async () => {
+  it("is written by init, and reports what is missing on hosts that are not set up yet", async () => {
     await stormLab("init", "--edit", "--yes");
     const { stderr } = await script("start-all.sh", 1);
     assert.match(
@@ -52,7 +52,7 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
     );
   });
 
-  it("stops and starts all that up has started", async () => {
+  it("restarts every process that up started and stop-all.sh stopped", async () => {
     await stormLab("up", "--yes");
     assert.match(
       (await script("stop-all.sh")).stdout,
@@ -68,7 +68,7 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.match((await script("start-all.sh")).stdout, /^supervisor2 runs already$/m);
   });
 
-  it("names the host that is off, starts the others, and that one when it is back", async () => {
+  it("reports a host that is off, handles the others, and starts that host's daemons when it is back", async () => {
     const node2 = must(lab.hosts[1], "node2");
     await node2.powerOff();
     const { stdout, stderr } = await script("start-all.sh", 1);

@@ -23,14 +23,14 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
 
   const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
 
-  it("has a unit on each", async () => {
+  it("installs a unit on each host", async () => {
     const text = await run("up", "--yes");
     for (const node of ["node1", "node2", "node3"])
       assert.match(text, new RegExp(`✓ ${node}: start the cluster when the host boots \\(${unit}\\)`));
     assert.match(await run("up", "--yes"), /^the cluster three is up: nothing to do\n/);
   });
 
-  it("comes back with a host, without a command", async () => {
+  it("restarts a host's daemons automatically when the host boots", async () => {
     const node2 = must(lab.hosts[1], "node2");
     await node2.powerOff();
     assert.match(await run("ps"), /^supervisor1 +node2 +host not reached /m);
@@ -51,7 +51,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
     assert.match(await run("ps"), /^supervisor2 +node3 +running /m);
   });
 
-  it("takes its units away when it goes", async () => {
+  it("removes its units on down", async () => {
     assert.match(await run("down", "--yes"), new RegExp(`✓ node1: stop and remove ${unit}`));
     for (const { disk } of lab.hosts) {
       const left = await readdir(join(disk, "home"), { recursive: true });

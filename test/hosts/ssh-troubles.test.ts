@@ -9,7 +9,7 @@ import { deadline, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
-describe("trouble with a host over SSH", { skip: hostsSkipped }, () => {
+describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
   const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let lab: SshHosts;
   let node1: SshHostMachine;
@@ -50,27 +50,27 @@ describe("trouble with a host over SSH", { skip: hostsSkipped }, () => {
     return { begun: begun.promise, uploading };
   }
 
-  it("a full disk is named before anything is sent", async () => {
+  it("a full disk is reported before anything is uploaded", async () => {
     await using host = await open();
     const text = await failure("SL-HOST-FILE", host.upload(file, "/mnt/file"));
     assert.match(text, /the file needs 34 MB, but only 3 MB are free/);
     assert.equal((await host.run(["ls", "/mnt"])).stdout, "");
   });
 
-  it("a folder that is not ours is named", async () => {
+  it("a folder without write permission is reported", async () => {
     await using host = await open();
     assert.match(await failure("SL-HOST-FILE", host.upload(file, "/run/file")), /may not write to this folder/);
     assert.match(await failure("SL-HOST-FILE", host.upload(file, "/run/new/file")), /may not write to this folder/);
     assert.match(await failure("SL-HOST-FILE", open({ home: "/run/home" })), /Permission denied/);
   });
 
-  it("no server at the port, and no machine by the name", async () => {
+  it("a closed port and an unknown host name are reported as SL-HOST-UNREACHABLE", async () => {
     assert.match(await failure("SL-HOST-UNREACHABLE", open({ port: 2222 })), /no SSH server listens on this port/);
     const text = await failure("SL-HOST-UNREACHABLE", open({ address: "no-such-host.invalid" }));
     assert.match(text, /no machine has this name|no name server answers/);
   });
 
-  it("a host that is off does not keep anybody waiting", async () => {
+  it("connecting to a host that is off fails in bounded time, and can be aborted", async () => {
     node1.unplug();
     try {
       assert.match(await failure("SL-HOST-UNREACHABLE", open()), /the machine/);
@@ -83,7 +83,7 @@ describe("trouble with a host over SSH", { skip: hostsSkipped }, () => {
     }
   });
 
-  it("a cable that is pulled in the middle is noticed; the upload goes on later where it was", async () => {
+  it("a network cut during an upload is detected, and the upload later resumes at its offset", async () => {
     const remote = `/home/${hostUser.name}/cut`;
     {
       await using host = await open();
@@ -106,7 +106,7 @@ describe("trouble with a host over SSH", { skip: hostsSkipped }, () => {
     assert.ok((sent[0] ?? 0) > 0, `it began with ${sent[0]} bytes`);
   });
 
-  it("what runs for root is ended when it is given up, too", async () => {
+  it("a program that runs as root and ignores SIGTERM is still killed on abort", async () => {
     await using host = await open({ user: "root" });
     const giveUp = new AbortController();
     const begun = Promise.withResolvers<string>();

@@ -30,7 +30,7 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
     await lab?.[Symbol.asyncDispose]();
   });
 
-  it("leads by hand from bare machines to a word count", async () => {
+  it("guides through the manual setup, from bare machines to a word count", async () => {
     await proof.line(/^→ write node1, node2 and node3 /, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(join(lab.localHome, "hosts"), names);
@@ -38,7 +38,7 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
     await proof.line(/^✓ three-hosts found solution: /, timeouts.cluster);
   });
 
-  it("does the same by one command, and loses a machine and has it again", async () => {
+  it("repeats the setup with one up, and recovers from a machine that is switched off and on", async () => {
     const node3 = must(lab.hosts[2], "node3");
     await proof.line(/^✓ three-hosts up solution: /, timeouts.cluster);
     await proof.line(/^→ switch node3 off/, timeouts.cluster);

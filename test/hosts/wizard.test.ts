@@ -32,7 +32,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
   const stormLab = (...words: string[]): Promise<string> =>
     outputOf(startProcess(program, words, { cwd: home, env: env() }), timeouts.cluster);
 
-  it("shows their keys, brings them ours, lets them know each other, and writes a file that up takes", async () => {
+  it("shows host keys, installs the user's key, adds host names, and writes a file that up accepts", async () => {
     await using terminal = new TestTerminal([program, "init"], env(), { columns: 100, rows: 50 }, home);
     await terminal.until(/Where does it run/);
     terminal.type(`\u001b[B${enter}`);
@@ -82,7 +82,7 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     assert.doesNotMatch(rules.stdout, /storm-lab/);
   });
 
-  it("is not needed: flags say the same where nobody can answer", async () => {
+  it("can be replaced by flags when there is no terminal", async () => {
     const hosts = lab.hosts.map(({ name }) => name).join(",");
     const elsewhere = join("/root", "elsewhere");
     const flags = ["--target", "ssh", "--hosts", hosts, "--home", elsewhere, "--name", "flags"];

@@ -22,8 +22,8 @@ const silent: Terminal = {
 };
 const commands = commandTable.flatMap((spec) => placed(spec, ""));
 
-describe("the table of commands", () => {
-  it("says in one line what each command, argument and option is, in each language", () => {
+describe("the command table", () => {
+  it("has a one-line summary of each command, argument and option, in each language", () => {
     const nameless = commands.flatMap(({ path, spec }) =>
       [spec, ...(spec.args ?? []), ...(spec.options ?? [])]
         .filter(({ summary }) => !languages.every((language) => isOneLine(summary[language])))
@@ -51,7 +51,7 @@ describe("the table of commands", () => {
     assert.deepEqual(without, []);
   });
 
-  it("takes each command that the hint of an error says, typed as printed", async () => {
+  it("accepts each command in an error's hint, exactly as printed", async () => {
     // The next test reads the texts of error codes, which are sentences.
     const lines = codeFiles
       .filter(({ path, text }) => /^(src|provision|labs)\/(?!.*error-codes)/.test(path) && text.includes("hint:"))
@@ -60,7 +60,7 @@ describe("the table of commands", () => {
     assert.ok(lines.length > 100);
   });
 
-  it("takes each command in the hint of an error code or of a doctor's finding, in each language", async () => {
+  it("accepts each command in the hint of an error code or of a doctor's finding, in each language", async () => {
     const lines = languages
       .flatMap((language) => Object.entries(errorCodesIn(language)))
       .flatMap(([code, { hint }]) => commandsIn(hint, inSentence, code));
@@ -75,7 +75,7 @@ describe("the table of commands", () => {
 
   for (const { path, spec } of commands) {
     for (const [words, meaning] of spec.examples ?? []) {
-      it(`takes storm-lab ${words}`, async () => {
+      it(`accepts the example storm-lab ${words}`, async () => {
         assert.ok(words === path || words.startsWith(`${path} `), `an example of ${path} begins with it`);
         for (const language of languages) assert.ok(isOneLine(meaning[language]), `${language}: ${words}`);
         const found = await parseCommandLine(words.match(/"[^"]*"|\S+/g) ?? [], commandTable, "0", silent, {});

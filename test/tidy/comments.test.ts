@@ -14,7 +14,7 @@ describe("comments", () => {
     assert.ok(found.length <= lateSentencesMax, `${found.length} of ${lateSentencesMax}:\n${found.join("\n")}`);
   });
 
-  it("are told from strings, and each sentence in them is seen", () => {
+  it("are distinguished from strings by the check, which reads each of their sentences", () => {
     const seen = (text: string) => lateSentencesIn(sourceFile("src/base/a.ts", text)).length;
     assert.equal(seen("/**\n * Of a file. It\n * is there. As it was.\n */\nconst a = 1; // Its size"), 3);
     assert.equal(seen("const a = '/* Of a */ As b'; const c = `// By c`; // It is of use as it is."), 0);

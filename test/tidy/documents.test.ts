@@ -18,8 +18,8 @@ import { codeFiles, read, textFiles } from "./repository.ts";
 import { rooms } from "./rooms.ts";
 import { walk } from "./rule.ts";
 
-describe("the table of rooms", () => {
-  it("is the same in docs/architecture.md", () => {
+describe("the module table", () => {
+  it("matches docs/architecture.md", () => {
     const rows = [...read("docs/architecture.md").matchAll(/^\| `([^`]+)` \| [^|]+ \| ([^|]+) \| ([^|]+) \|$/gm)];
     const written = rows.map(([, path, mayImport = "", doors = ""]) => ({
       path,
@@ -29,7 +29,7 @@ describe("the table of rooms", () => {
     assert.deepEqual(written, rooms);
   });
 
-  it("has every folder of src, and none that is not there", () => {
+  it("lists exactly the folders of src", () => {
     const folders = readdirSync(join(repositoryRoot, "src")).map((name) => `src/${name}`);
     assert.deepEqual(
       folders.sort(),
@@ -40,7 +40,7 @@ describe("the table of rooms", () => {
     );
   });
 
-  it("names doors that are there", () => {
+  it("names only entry points that exist", () => {
     const missing = rooms
       .flatMap(({ path, doors }) => (path.endsWith(".ts") ? [path] : doors.map((door) => `${path}/${door}`)))
       .filter((path) => !existsSync(join(repositoryRoot, path)));
@@ -48,25 +48,25 @@ describe("the table of rooms", () => {
   });
 });
 
-describe("error codes", () => {
+describe("error codes and generated documents", () => {
   const registers = new Set(codeFiles.filter(({ path }) => path.endsWith("/error-codes.ts")).map(({ path }) => path));
   const launched = codeFiles.filter(
     ({ path }) => /^(src|provision|labs|bin|scripts)\//.test(path) && !registers.has(path),
   );
   const thrown = new Set(launched.flatMap((file) => codesIn(file.tree)));
 
-  it("are registered, each that is thrown", () => {
+  it("register every code that is thrown", () => {
     assert.deepEqual([...thrown].filter((code) => allErrorCodes[code] === undefined).sort(), []);
   });
 
-  it("are thrown, each that is registered", () => {
+  it("register no code that is never thrown", () => {
     assert.deepEqual(
       Object.keys(allErrorCodes).filter((code) => !thrown.has(code)),
       [],
     );
   });
 
-  it("belong to one room each", () => {
+  it("register each code in only one module", () => {
     const registered = codeFiles.filter(({ path }) => registers.has(path)).flatMap((file) => codesIn(file.tree));
     assert.deepEqual(
       registered.filter((code, index) => registered.indexOf(code) !== index),
@@ -74,31 +74,31 @@ describe("error codes", () => {
     );
   });
 
-  it("are explained, key by key, in docs/storm-yaml.md (npm run docs)", () => {
+  it("match the known keys in docs/storm-yaml.md (npm run docs)", () => {
     assert.equal(read("docs/storm-yaml.md"), stormYamlPage(knownKeys));
   });
 
-  it("are the commands of docs/commands.md and commands.zh.md (npm run docs)", () => {
+  it("match the command table in docs/commands.md and commands.zh.md (npm run docs)", () => {
     assert.equal(read("docs/commands.md"), commandsPage(commandTable, globalOptionSpecs, "en"));
     assert.equal(read("docs/commands.zh.md"), commandsPage(commandTable, globalOptionSpecs, "zh"));
   });
 
-  it("of the dashboard are told in docs/dashboard.md (npm run docs)", () => {
+  it("match the dashboard in docs/dashboard.md (npm run docs)", () => {
     assert.equal(read("docs/dashboard.md"), dashboardPage());
   });
 
-  it("has every feature in docs/engines.md (npm run docs)", () => {
+  it("match the feature table in docs/engines.md (npm run docs)", () => {
     assert.equal(read("docs/engines.md"), enginesPage(features));
   });
 
-  it("are explained in docs/errors.md and errors.zh.md as in the sources (npm run docs)", () => {
+  it("match the sources in docs/errors.md and errors.zh.md (npm run docs)", () => {
     assert.equal(read("docs/errors.md"), errorsPage(errorCodesIn("en"), "en"));
     assert.equal(read("docs/errors.zh.md"), errorsPage(errorCodesIn("zh"), "zh"));
   });
 });
 
 describe("docs/storm-yaml.md", () => {
-  it("says of no key that it is honoured which nobody reads", () => {
+  it("marks a key as honoured only if some source file reads it", () => {
     const readers = codeFiles.filter(({ path }) => path.startsWith("src/") && !path.startsWith("src/conf/keys/"));
     const unread = Object.entries(knownKeys)
       .filter(([, { honoured }]) => honoured === "yes")
@@ -109,7 +109,7 @@ describe("docs/storm-yaml.md", () => {
 });
 
 describe("documents", () => {
-  it("link to files that are there", () => {
+  it("link only to files that exist", () => {
     const broken = textFiles
       .filter(({ path }) => path.endsWith(".md"))
       .flatMap(({ path, text }) =>
@@ -121,7 +121,7 @@ describe("documents", () => {
     assert.deepEqual(broken, []);
   });
 
-  it("name source files that are there", () => {
+  it("name only source files that exist", () => {
     const named = textFiles
       .filter(({ path }) => path.endsWith(".md") && !path.startsWith("docs/decisions/") && path !== "CHANGELOG.md")
       .flatMap(({ path, text }) =>
@@ -139,7 +139,7 @@ describe("documents", () => {
     );
   });
 
-  it("speak only of npm scripts that are there", () => {
+  it("mention only npm scripts that exist", () => {
     const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
     const unknown = textFiles
       .filter(({ path }) => path.endsWith(".md") || path.startsWith("src/") || path.startsWith("bin/"))
@@ -151,7 +151,7 @@ describe("documents", () => {
     assert.deepEqual(unknown, []);
   });
 
-  it("speak only of commands that are there", () => {
+  it("mention only commands that exist", () => {
     const known = new Set([...commandTable.map(({ name }) => name), "help"]);
     const unknown = ["README.md", "README.zh.md", "docs/hacking.md"].flatMap((path) =>
       [...read(path).matchAll(/(?:npx|^\$?) ?storm-lab ([a-z][a-z-]*)/gm)].flatMap(([, name = ""]) =>
@@ -161,7 +161,7 @@ describe("documents", () => {
     assert.deepEqual(unknown, []);
   });
 
-  it("count the decisions without gaps in their names", () => {
+  it("in docs/decisions have a unique number, a well-formed name and at most 40 lines", () => {
     const names = readdirSync(join(repositoryRoot, "docs", "decisions"));
     assert.deepEqual(
       names.filter((name) => !/^\d{3}-[a-z0-9-]+\.md$/.test(name)),
@@ -187,7 +187,7 @@ describe("bench/RESULTS.md", () => {
 });
 
 describe("package.json and its lockfile", () => {
-  it("name files that are there", () => {
+  it("name only script files that exist", () => {
     const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
     const files = Object.values(scripts).flatMap((script) => script.match(/[\w@/.-]+\.(ts|mjs)\b/g) ?? []);
     assert.ok(files.length > 10);
@@ -197,7 +197,7 @@ describe("package.json and its lockfile", () => {
     );
   });
 
-  it("install on every platform (npm run lockfile)", () => {
+  it("list the packages of every platform (npm run lockfile)", () => {
     const lockfile = JSON.parse(read("package-lock.json")) as Lockfile;
     assert.deepEqual(absentFrom(lockfile), []);
     const { "": own, ...others } = lockfile.packages;

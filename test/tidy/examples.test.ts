@@ -21,7 +21,7 @@ const options: ts.CompilerOptions = {
   noEmit: true,
 };
 
-it("shows a compiled example with everything that the packages export", () => {
+it("every export of the packages has a summary, and every exported value an example that compiles", () => {
   const program = ts.createProgram(entries, options);
   const all = entries.flatMap((entry) => exportsOf(program, entry));
   const values = all.filter(({ isValue }) => isValue);

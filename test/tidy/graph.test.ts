@@ -54,15 +54,15 @@ const packageFile = JSON.parse(read("package.json")) as {
 };
 
 describe("the files of the repository", () => {
-  it("load without circles", () => {
+  it("have no import cycles", () => {
     assert.deepEqual(circlesAmong(codeFiles), []);
   });
 
-  it("import each other one way between the folders of provision", () => {
+  it("have no import cycles between the folders of provision", () => {
     assert.deepEqual(folderCircles(codeFiles, "provision"), []);
   });
 
-  it("export nothing that nobody uses", () => {
+  it("have no unused exports", () => {
     // If a test starts a program, a string in the test names it.
     const startedByTests = codeFiles
       .filter(({ path }) => path.startsWith("test/"))
@@ -71,7 +71,7 @@ describe("the files of the repository", () => {
     assert.deepEqual(unusedAmong(codeFiles, [...free, ...startedByTests]), triedAlone);
   });
 
-  it("load no room but base and language before the command is known: each process pays for its own role alone", () => {
+  it("load only the modules cli, base and language before the command is parsed", () => {
     const loaded = loadedWith(codeFiles, "src/cli/main.ts");
     assert.deepEqual(
       loaded.filter((path) => !/^src\/(cli|base|language)\//.test(path) && path !== "package.json"),
@@ -79,7 +79,7 @@ describe("the files of the repository", () => {
     );
   });
 
-  it("know each package in one adapter only, and every package that the program needs", () => {
+  it("import each package in one adapter only, and exactly the declared dependencies", () => {
     const isOfPage = (path: string) => path.startsWith("src/page/");
     const isCarried = (name: string) => carriedPackages.includes(name);
     const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
@@ -108,12 +108,12 @@ describe("the files of the repository", () => {
     }
   });
 
-  it("take the labs' packages from nowhere: a starter has storm-lab alone", () => {
+  it("import no package but storm-lab in the labs", () => {
     const importers = packagesOf(codeFiles.filter(({ path }) => path.startsWith("labs/")));
     assert.deepEqual([...importers.keys()], ["storm-lab"]);
   });
 
-  it("pin what they depend on", () => {
+  it("pin their dependencies to exact versions", () => {
     const { dependencies, optionalDependencies, devDependencies } = packageFile;
     const loose = Object.entries({ ...dependencies, ...optionalDependencies, ...devDependencies }).filter(
       ([name, version]) => !/^(npm:[a-z-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version) && name !== "@types/node",
@@ -122,10 +122,10 @@ describe("the files of the repository", () => {
   });
 });
 
-describe("the checks of the whole", () => {
+describe("the import graph checks", () => {
   const file = sourceFile;
 
-  it("see a circle, also through a re-export, and none through types or lazy imports", () => {
+  it("find a cycle, also through a re-export, but not through type imports or lazy imports", () => {
     const a = file("src/base/a.ts", 'import { b } from "./b.ts";');
     assert.deepEqual(
       circlesAmong([
@@ -139,7 +139,7 @@ describe("the checks of the whole", () => {
     assert.deepEqual(circlesAmong([a, file("src/base/b.ts", 'await import("./a.ts");')]), []);
   });
 
-  it("see a circle of folders, also through types", () => {
+  it("find a cycle of folders, also through type imports", () => {
     const files = [
       file("provision/a/one.ts", 'import { two } from "../b/two.ts";'),
       file("provision/b/two.ts", 'import type { Three } from "../a/three.ts";'),
@@ -147,7 +147,7 @@ describe("the checks of the whole", () => {
     assert.deepEqual(folderCircles(files, "provision"), [["provision/a", "provision/b", "provision/a"]]);
   });
 
-  it("see what is loaded along, and not what is loaded when it is wanted", () => {
+  it("list the files that are loaded eagerly, without lazy imports and type imports", () => {
     const files = [
       file("src/cli/main.ts", 'import "./a.ts"; await import("./late.ts");'),
       file("src/cli/a.ts", 'export { b } from "./b.ts"; import type { T } from "./t.ts";'),
@@ -156,7 +156,7 @@ describe("the checks of the whole", () => {
     assert.deepEqual(loadedWith(files, "src/cli/main.ts"), ["src/cli/main.ts", "src/cli/a.ts", "src/cli/b.ts"]);
   });
 
-  it("see an export and a file that nobody uses", () => {
+  it("find unused exports and unused files", () => {
     const files = [
       file(
         "src/base/a.ts",
@@ -174,7 +174,7 @@ describe("the checks of the whole", () => {
     assert.deepEqual(unusedAmong(files.slice(1), ["src/base/b.ts", "index.ts"]), []);
   });
 
-  it("see an export that only the room's own tests use, also behind its door", () => {
+  it("find an export that only its module's own tests use, also through the entry point", () => {
     const files = [
       file("src/base/a.ts", "export const a = 1; export const b = 2; export const c = 3;"),
       file("src/base/index.ts", 'export { a, b, c } from "./a.ts";'),
@@ -185,7 +185,7 @@ describe("the checks of the whole", () => {
     assert.deepEqual(unusedAmong(files, ["main.ts", ".test.ts"]), ["src/base/a.ts: b", "src/base/index.ts: b"]);
   });
 
-  it("see a package in two files, also behind a deep path", () => {
+  it("find a package that two files import, also by a deep path", () => {
     const files = [
       file("src/base/a.ts", 'import { x } from "zeromq"; import "node:path"; import "./b.ts";'),
       file("src/base/b.ts", 'const y = await import("zeromq/lib"); import z from "@scope/name/deep";'),

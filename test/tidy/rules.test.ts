@@ -24,17 +24,17 @@ const codeRules = [
   ...siteRules,
 ];
 
-describe("every file of code", () => {
+describe("every code file", () => {
   holds(codeRules, codeFiles);
 });
 
-describe("every file of text", () => {
+describe("every text file", () => {
   holds(wordRules, textFiles);
 });
 
 describe("the rule that every file", () => {
   for (const { name, check, bad, good } of [...codeRules, ...wordRules]) {
-    it(`${name}, catches what breaks it`, () => {
+    it(`${name}, flags its bad examples and passes its good ones`, () => {
       assert.ok(bad.length > 0 && good.length > 0);
       for (const [path, text] of bad) assert.notDeepEqual(check(sourceFile(path, text)), [], `${path}: ${text}`);
       for (const [path, text] of good) assert.deepEqual(check(sourceFile(path, text)), [], `${path}: ${text}`);
@@ -43,7 +43,8 @@ describe("the rule that every file", () => {
 });
 
 function holds(rules: readonly Rule[], files: readonly SourceFile[]): void {
-  it("is found at all", () => assert.ok(files.length > 20, `${files.length} files`));
+  it("is collected for the checks: more than 20 are found", () =>
+    assert.ok(files.length > 20, `${files.length} files`));
   for (const { name, check } of rules) {
     it(name, () => {
       const findings = files.flatMap((file) => check(file).map((finding) => `${file.path}: ${finding}`));

@@ -26,7 +26,7 @@ describe("texts for users", () => {
     assert.ok(found.length <= unclearMax, `${found.length} of ${unclearMax}:\n${found.join("\n")}`);
   });
 
-  it("are told from code, comments and headings", () => {
+  it("are distinguished from code, comments and headings by the check", () => {
     const seen = (path: string, text: string) => unclearIn(sourceFile(path, text)).length;
     assert.equal(seen("src/a.ts", "const a = { en: 'of a jar', b: `It is. Its \\n is acted.` }; // Of b"), 3);
     assert.equal(seen("docs/a.md", "## By hand\n\nAs it was.\n\n```\nOf code\n```\n\n    Of code\n"), 1);

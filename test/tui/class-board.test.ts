@@ -5,8 +5,8 @@ import { clusterHome } from "../e2e/cluster-processes.ts";
 import { eventually, freePort, startStormLab, stormLabWords, timeouts } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
-describe("the board of a class", { skip: tuiSkipped }, () => {
-  it("follows students, tells when nobody serves them, and gives the terminal back", async () => {
+describe("the class board", { skip: tuiSkipped }, () => {
+  it("shows a student's progress, sends a message, reports a dead server, and restores the terminal", async () => {
     await using lab = await clusterHome();
     const serve = ["class", "serve", "--address", "127.0.0.1", "--port", String(await freePort()), "-o", "json"];
     await using server = lab.start(serve);

@@ -38,7 +38,7 @@ export default () => {
 `;
 
 describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () => {
-  it("shows what is submitted, rebalanced, failing, and which ZooKeeper server has gone", async () => {
+  it("shows submitted, rebalanced and failing topologies, and a killed ZooKeeper server", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await using terminal = openDashboard(lab, [], { size: large });

@@ -29,7 +29,7 @@ function isAlive(pid: number): boolean {
 }
 
 describe("the dashboard", { skip: tuiSkipped }, () => {
-  it("opens every view, sees a worker die and come back, runs commands, and tells that the cluster went down", async () => {
+  it("opens its views, shows a worker's death, runs commands, and reports that the cluster is down", async () => {
     await using lab = await withSteady();
     await using terminal = openDashboard(lab);
     await terminal.until(/● live/);
@@ -76,7 +76,7 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     assert.ok(terminal.raw.includes("\u001b[?25h\u001b[?1049l"), "the cursor and the screen are as they were");
   });
 
-  it("puts the terminal right when it is ended, leaves nothing when it is killed, and refuses what is no terminal", async () => {
+  it("restores the terminal on SIGTERM, leaves no process on SIGKILL, and prints plain text to a pipe", async () => {
     await using lab = await clusterHome();
     await lab.up();
     await using ended = openDashboard(lab, ["--read-only"], { size: large });
@@ -104,7 +104,7 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     assert.ok(!plain.stdout.includes("\u001b"), "no sequences where there is no terminal");
   });
 
-  it("is led by the mouse, saves what it shows, and shows the error that ends it on the person's own screen", async () => {
+  it("handles the mouse, saves screens and recordings, and prints a fatal error on the restored terminal", async () => {
     await using lab = await clusterHome();
     await lab.up();
     const crash = encodeURIComponent("process.on('SIGUSR2', () => { throw new Error('on purpose'); })");

@@ -45,7 +45,7 @@ const acked: readonly Edit[] = [
 ];
 
 describe("a newcomer", { skip: tuiSkipped }, () => {
-  it("comes from npm start to the end of lab 2 by what the screen says", async () => {
+  it("gets from npm start to the end of lab 2 by following the instructions on the screen", async () => {
     await using home = await clusterHome();
     const first = await shell(home.directory.path, home.home);
     await using left = first;

@@ -8,8 +8,8 @@ import { TestTerminal, tuiSkipped } from "./terminal.ts";
 const program = [...stormLabWords(), "simulate", "--step"];
 const enter = "\r";
 
-describe("a stepped world on a terminal", { skip: tuiSkipped }, () => {
-  it("elects a leader by keys, takes a step back, and keeps the steps", async () => {
+describe("storm-lab simulate --step on a terminal", { skip: tuiSkipped }, () => {
+  it("steps through an election by key presses, undoes a step, and saves the steps to a file", async () => {
     await using directory = await temporaryDirectory();
     const file = directory.join("election.steps");
     await using terminal = new TestTerminal([...program, "election", "--seed", "3", "--steps", file], { LANG: "C" });
@@ -31,7 +31,7 @@ describe("a stepped world on a terminal", { skip: tuiSkipped }, () => {
     assert.match(await readFile(file, "utf8"), /^storm-lab simulate --step election --seed 3\ndeliver [\s\S]*wait\n$/);
   });
 
-  it("fits a small screen to the last key, in Chinese too", async () => {
+  it("fits a small screen, including the last key hint, in Chinese", async () => {
     await using terminal = new TestTerminal([...program, "ack", "--lang", "zh"], {});
     await terminal.until(/第 0 步[\s\S]*在路上[\s\S]*q 退出/);
     for (let step = 1; step <= 8; step++) {

@@ -24,7 +24,7 @@ const ownBlock = await freeBlock();
 const here = ["--target", "processes"];
 
 describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
-  it("gives the usual cluster to enter, enter, enter, and the same file to the command that it shows", async () => {
+  it("writes the default cluster when each answer is Enter, and prints a command that gives the same file", async () => {
     await using directory = await temporaryDirectory();
     await using terminal = wizard(directory, ["--ports", `${ownBlock}`]);
     for (const question of ["Where does it run", "called", "How large", "How soon", "What else"]) {
@@ -44,7 +44,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(printed.stdout, file);
   });
 
-  it("goes back, explains, and mends what cannot be taken; the file stands beside from 100 columns on", async () => {
+  it("goes back, shows help, rejects an invalid name, and previews the file in a wide terminal", async () => {
     await using directory = await temporaryDirectory();
     await using terminal = wizard(directory, here, { columns: 120, rows: 40 });
     await terminal.until(/called[\s\S]*│ {3}ports: classic/);
@@ -72,7 +72,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(existsSync(directory.join("cluster.yaml")), false);
   });
 
-  it("keeps the answers when it is interrupted, and goes on with them", async () => {
+  it("saves the answers on Ctrl-C, and resumes with them", async () => {
     await using directory = await temporaryDirectory();
     await using first = wizard(directory, here);
     await first.until(/called/);
@@ -91,7 +91,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(await second.exit(), 130);
   });
 
-  it("speaks Chinese in 80 columns", async () => {
+  it("shows its questions and help in Chinese in 80 columns", async () => {
     await using directory = await temporaryDirectory();
     await using terminal = wizard(directory, ["--lang", "zh", ...here]);
     await terminal.until(/集群叫什么名字？/);
@@ -105,7 +105,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     await terminal.until(/你的回答已保留/);
   });
 
-  it("says which port is taken, and offers a block that is free", async () => {
+  it("offers a separate block of ports, and reports which port is taken and by which process", async () => {
     await using directory = await temporaryDirectory();
     const server = createServer();
     const listening = Promise.withResolvers<void>();
@@ -134,7 +134,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     }
   });
 
-  it("edits a file that is there, and keeps what it does not ask for", async () => {
+  it("edits an existing file, and keeps its comments and other settings", async () => {
     await using directory = await temporaryDirectory();
     const own = `# Ours.\nname: blue\nports: ${ownBlock}\nstorm:\n  topology.message.timeout.secs: 10 # students forget to ack\n`;
     await writeFile(directory.join("cluster.yaml"), own);
@@ -159,7 +159,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal([...file.split("\n")].sort().join("\n"), [...`${own}${added}`.split("\n")].sort().join("\n"));
   });
 
-  it("never asks where nobody can answer", async () => {
+  it("asks no questions in CI or on a dumb terminal", async () => {
     await using directory = await temporaryDirectory();
     for (const told of [{ CI: "true" }, { TERM: "dumb" }] as const) {
       await using terminal = wizard(directory, ["--print"], undefined, told);
@@ -170,7 +170,7 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
 });
 
 describe("npm start on a terminal", { skip: tuiSkipped }, () => {
-  it("gives a running cluster and counted words to enter all through; init knows whose ports those are", async () => {
+  it("starts a cluster and counts words when each answer is Enter; init then names the owner of its ports", async () => {
     await using directory = await temporaryDirectory();
     const words = [...stormLabWords(), "quickstart", "--ask"];
     try {

@@ -40,8 +40,8 @@ async function untilAsked(page: Page, path: string, times: number): Promise<void
   for (let each = 0; each < times; each++) await page.waitForResponse((response) => response.url().endsWith(path));
 }
 
-describe("the page before a crowd", { skip: webSkipped }, () => {
-  it("shows 200 supervisors and 100 topologies, and is asked for no more than a small cluster's", async (t) => {
+describe("the page of a large cluster", { skip: webSkipped }, () => {
+  it("shows 200 supervisors and 100 topologies, with no more requests than for a small cluster", async (t) => {
     await using crowd = startCrowd();
     const [url = ""] = await crowd.line(/http:\S+/, timeouts.largeCluster);
     await using browser = await TestBrowser.launch();

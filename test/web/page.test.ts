@@ -90,7 +90,7 @@ describe("the page", { skip: webSkipped }, () => {
     await assertChinese("td code");
   });
 
-  it("shows the cluster, and a killed worker dead and back, without a reload", async () => {
+  it("shows the cluster, and a killed worker's exit and restart, without a reload", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
@@ -118,7 +118,7 @@ describe("the page", { skip: webSkipped }, () => {
     await assertSameLoad();
   });
 
-  it("draws tuples on their way, and goes from the graph to a component", async () => {
+  it("animates tuple flow, and navigates from the graph to a component", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
@@ -143,7 +143,7 @@ describe("the page", { skip: webSkipped }, () => {
     await assertAccessible(page);
   });
 
-  it("follows a tuple from the spout to its ack", async () => {
+  it("traces a tuple from the spout to its ack", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
@@ -160,7 +160,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByRole("button", { name: "Start" }).waitFor();
   });
 
-  it("speaks Chinese, is dark, is large, fits a phone, and remembers", async () => {
+  it("switches to Chinese, dark and projector modes, keeps settings on reload, and fits a phone", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
@@ -183,7 +183,7 @@ describe("the page", { skip: webSkipped }, () => {
     assert.equal(wide, seen, "nothing stands out on the right");
   });
 
-  it("shows logs, follows their end, and finds words in them", async () => {
+  it("shows, tails and searches logs", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
@@ -221,7 +221,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByText("There is no such node.").waitFor();
   });
 
-  it("kills a topology after it was asked twice", async () => {
+  it("kills a topology only after confirmation", async () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);
@@ -237,7 +237,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByText("No topology runs.").waitFor();
   });
 
-  it("calls functions", async () => {
+  it("calls a DRPC function and shows its result", async () => {
     await lab.run(["submit", join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts"), "exclamation-drpc"]);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
@@ -250,7 +250,7 @@ describe("the page", { skip: webSkipped }, () => {
     await assertAccessible(page);
   });
 
-  it("runs nothing that comes from a cluster", async () => {
+  it("shows HTML and scripts from a cluster as text, and never runs them", async () => {
     await lab.run(["submit", hostile]);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, still);

@@ -39,7 +39,7 @@ describe("the playground", { skip: webSkipped }, () => {
     await browser[Symbol.asyncDispose]();
   });
 
-  it("is one small file, which replaces no other", async () => {
+  it("is one file of at most 2.5 MB, and does not overwrite an unrelated file", async () => {
     assert.ok((await readFile(folder.join("playground.html"))).length <= 2_500_000);
     await run(["playground"]);
     await writeFile(folder.join("mine.html"), "mine");
@@ -54,14 +54,14 @@ describe("the playground", { skip: webSkipped }, () => {
     }
   });
 
-  it("is ready in docs, and gives the runs of this version", async () => {
+  it("is prebuilt in docs, and gives the same runs as this version", async () => {
     const ready = pathToFileURL(join(repositoryRoot, "docs", "playground.html"));
     await using page = await browser.open(`${ready}#seed=3&faults=random&${end}`);
     const hint = "write it again: npx storm-lab playground --to docs/playground.html";
     assert.equal((await repeat(await savedBy(page)))?.isSame, true, hint);
   });
 
-  it("lets a person break the cluster, go back, and send the run as a link", async () => {
+  it("lets the user inject faults, rewind, and share the run as a link", async () => {
     await using page = await browser.open(url);
     await press(page, "Submit a word count");
     await page.getByText("tuples flow").waitFor();
@@ -121,12 +121,12 @@ describe("the playground", { skip: webSkipped }, () => {
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), phone.viewport.width);
   });
 
-  it("says what is wrong with a broken link", async () => {
+  it("shows an error for an invalid link", async () => {
     await using page = await browser.open(`${url}#do=1+kill+node7`);
     await page.getByRole("alert").getByText('"1 kill node7" cannot be done').waitFor();
   });
 
-  it("draws twelve nodes while they work", async (test) => {
+  it("draws a running cluster of twelve nodes", async (test) => {
     await using page = await browser.open(`${url}#nodes=12&faults=random`);
     await page.locator(".host").first().waitFor();
     const firstMs = await page.evaluate<number>("performance.now()");

@@ -69,7 +69,7 @@ describe("a bolt that is a real process", () => {
     assert.deepEqual(Object.fromEntries(words), { the: 1000, cow: 500, über: 500, moon: 500 });
   });
 
-  it("is told of by its command, pid and signal when it is killed", async () => {
+  it("is reported with its command, pid and signal when it is killed", async () => {
     const killed = isError(
       "SL-MULTILANG-ENDED",
       /^component "split" \(task \d+\): .*node.* \(pid \d+\) ended: SIGKILL$/s,
@@ -77,7 +77,7 @@ describe("a bolt that is a real process", () => {
     await assert.rejects(count(["the cow", "die"]), killed);
   });
 
-  it("is ended before it takes the machine's memory", async () => {
+  it("fails with SL-MULTILANG-MEMORY when it exceeds its memory limit", async () => {
     const large = isError("SL-MULTILANG-MEMORY", /holds \d+ MB of memory$/);
     await assert.rejects(count(["leak"], { "storm-lab.subprocess.memory.max.mb": 200 }), large);
   });

@@ -40,7 +40,7 @@ describe("Apache Thrift's client for Node on our server", () => {
     }
   }
 
-  it("gets answers, one after the other and many at once", async () => {
+  it("gets the right responses to sequential and to concurrent calls", async () => {
     await withTheirClient(async (client) => {
       for (const text of texts)
         assert.equal(await deadline(client.call("execute", "f", text), timeouts.response, "an answer"), text);
@@ -55,7 +55,7 @@ describe("Apache Thrift's client for Node on our server", () => {
     });
   });
 
-  it("gets exceptions as what they are", async () => {
+  it("gets declared exceptions and application errors with their types and messages", async () => {
     await withTheirClient(async (client) => {
       await assert.rejects(client.call("execute", "late", ""), (error) => {
         assert.ok(error instanceof TheirDrpcException);
@@ -73,7 +73,7 @@ describe("Apache Thrift's client for Node on our server", () => {
 });
 
 describe("our client on Apache Thrift's server for Node", () => {
-  it("gets answers and exceptions", async () => {
+  it("gets responses and exceptions", async () => {
     const server = thrift.createServer(
       TheirDrpcProcessor,
       async (functionName: string, funcArgs: string) => {

@@ -59,7 +59,7 @@ export function databasesSuite(side: DatabaseSide): void {
         await again.close();
       }));
 
-    it("does what a Map does, with any text as key, value and prefix", () =>
+    it("behaves like a Map, with any string as key, value and prefix", () =>
       withBoth(async (mine, other) => {
         const expected = new Map<string, string>();
         const check = async (batch: [string, string | undefined][], prefix: string): Promise<void> => {
@@ -80,7 +80,7 @@ export function databasesSuite(side: DatabaseSide): void {
         await fc.assert(fc.asyncProperty(changes, text, check), { numRuns: 40, endOnFailure: true });
       }));
 
-    it("takes many keys and long values at once", () =>
+    it("stores 20,000 keys in one write, and a value of 1 MB", () =>
       withBoth(async (mine, other) => {
         const long = "long ".repeat(200_000);
         await mine.write(new Map(Array.from({ length: 20_000 }, (_, i) => [`key ${i}`, String(i)])));
@@ -89,7 +89,7 @@ export function databasesSuite(side: DatabaseSide): void {
         assert.deepEqual(await other.get(["key 0", "long", "key 19999"]), ["0", long, "19999"]);
       }));
 
-    it("shows all changes of a write or none", () =>
+    it("applies a write atomically: readers see all of its changes or none", () =>
       withBoth(async (mine, other) => {
         let isWriting = true;
         const writer = (async () => {
@@ -108,7 +108,7 @@ export function databasesSuite(side: DatabaseSide): void {
         assert.ok(seen.size > 1, "it was read between two writes");
       }));
 
-    it("does what a process asks in its order, without being awaited", () =>
+    it("executes a process's requests in order, even when they are not awaited", () =>
       withBoth(async (mine) => {
         const answers: Promise<unknown>[] = [];
         for (let i = 0; i < 20; i++) answers.push(mine.write(new Map([["a", String(i)]])), mine.get(["a"]));
@@ -119,7 +119,7 @@ export function databasesSuite(side: DatabaseSide): void {
         );
       }));
 
-    it("takes the writes of several processes at once", () =>
+    it("accepts concurrent writes from several processes", () =>
       withBoth(async (mine, other) => {
         const write = async (database: Database, name: string): Promise<void> => {
           for (let i = 0; i < 100; i++) await database.write(new Map([[`${name} ${i}`, ""]]));
@@ -128,7 +128,7 @@ export function databasesSuite(side: DatabaseSide): void {
         assert.equal((await mine.scan("")).size, 200);
       }));
 
-    it("ends after what was asked, and for good", () =>
+    it("finishes pending writes on close, and rejects later requests", () =>
       withBoth(async (mine, other) => {
         const written = mine.write(new Map([["a", "last"]]));
         await Promise.all([mine.close(), mine.close()]);

@@ -37,7 +37,7 @@ for (const seed of [1, 2]) {
 
 for (const side of bothSides) {
   describe(`SQL, ${side.name}`, () => {
-    it("is done wholly or not at all, and gives rows", () =>
+    it("runs a batch of statements atomically, and returns their rows", () =>
       side.run(async ({ runtime, directory }) => {
         const database = await runtime.databases.open(`sqlite:${directory}/state.db`);
         const insert = "INSERT INTO counts VALUES (?, ?) RETURNING word";
@@ -62,8 +62,8 @@ for (const side of bothSides) {
       }));
   });
 
-  describe(`a file of SQLite whose writer is killed, ${side.name}`, () => {
-    it("has what was acknowledged, and nothing by half", () =>
+  describe(`a SQLite file whose writer is killed, ${side.name}`, () => {
+    it("keeps every acknowledged write, and has no partial write", () =>
       side.run(async ({ runtime, directory }) => {
         const address = `sqlite:${directory}/state.db`;
         for (let round = 1; round <= 4; round++) {
@@ -86,8 +86,8 @@ for (const side of bothSides) {
       }));
   });
 
-  describe(`addresses of databases, ${side.name}`, () => {
-    it("are refused when they are none, without their password", () =>
+  describe(`database addresses, ${side.name}`, () => {
+    it("are rejected when invalid, with an error that omits the password", () =>
       side.run(async ({ runtime: { databases } }) => {
         for (const address of ["", "state.db", "sqlite:state.db", "redis:", "redis://a/b", "mysql://a:secret@b/0"]) {
           const opened = databases.open(address);
@@ -96,7 +96,7 @@ for (const side of bothSides) {
         }
       }));
 
-    it("are refused when a file of another kind is there", () =>
+    it("are rejected when they point to a folder or to a file that is not a database", () =>
       side.run(async ({ runtime: { databases, fs }, directory }) => {
         await fs.writeFile(`${directory}/notes.txt`, text("milk, bread, and enough to be no database".repeat(100)));
         assert.equal(await codeOf(databases.open(`sqlite:${directory}/notes.txt`)), "SL-DATABASE-REFUSED");

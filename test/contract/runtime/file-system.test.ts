@@ -21,7 +21,7 @@ for (const side of bothSides) {
         assert.ok((stat?.modifiedMs ?? 0) > 0);
       }));
 
-    it("opens as the mode says", () =>
+    it("opens a file as each mode specifies: read, read-write, create, create-new, append", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         const path = `${directory}/a`;
         assert.equal(await codeOf(fs.open(path, "read")), "ENOENT");
@@ -81,7 +81,7 @@ for (const side of bothSides) {
         await handle.close();
       }));
 
-    it("refuses to write to what was opened for reading, and anything after close", () =>
+    it("fails with EBADF on a write to a read-only handle, and on any use after close", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         await fs.writeFile(`${directory}/a`, text("a"));
         const handle = await fs.open(`${directory}/a`, "read");
@@ -91,7 +91,7 @@ for (const side of bothSides) {
         assert.equal(await codeOf(handle.close()), "EBADF");
       }));
 
-    it("renames over what is there", () =>
+    it("replaces an existing target on rename, unless it is a non-empty folder", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         await fs.writeFile(`${directory}/new`, text("new"));
         await fs.writeFile(`${directory}/old`, text("old"));
@@ -132,7 +132,7 @@ for (const side of bothSides) {
         assert.equal(await codeOf(fs.checkWritable(`${directory}/b`)), "ENOENT");
       }));
 
-    it("tells where a path really leads", () =>
+    it("resolves the real path, or returns null for a path that does not exist", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         await fs.makeDirectory(`${directory}/in`);
         await fs.writeFile(`${directory}/in/a`, text("a"));
@@ -161,7 +161,7 @@ for (const side of bothSides) {
         assert.equal((await fs.stat(`${directory}/in/deep/a`))?.size, 3);
       }));
 
-    it("says which file an error is about", () =>
+    it("includes the file's path in an error", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         await assert.rejects(fs.readFile(`${directory}/missing`), { name: "FsError", path: `${directory}/missing` });
         await fs.writeFile(`${directory}/file`, text(""));
@@ -169,7 +169,7 @@ for (const side of bothSides) {
         assert.equal(await codeOf(fs.list(`${directory}/file`)), "ENOTDIR");
       }));
 
-    it("tells a file by its inode, whatever it is called", () =>
+    it("reports an inode that stays the same after a rename, and differs between files", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         const inodeOf = async (name: string) => (await fs.stat(`${directory}/${name}`))?.inode;
         await fs.writeFile(`${directory}/log`, text("old"));
@@ -182,7 +182,7 @@ for (const side of bothSides) {
         assert.notEqual(await inodeOf("."), inode);
       }));
 
-    it("goes on with an open file that was renamed or removed", () =>
+    it("keeps an open file usable after it is renamed or removed", () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         const handle = await fs.open(`${directory}/a`, "create");
         await fs.rename(`${directory}/a`, `${directory}/b`);

@@ -44,7 +44,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
   };
 
   describe(`links over ${options.scheme}${options.host ?? ""}, ${side.name}`, () => {
-    it("carries frames whole, in order and once, empty and large ones too", () =>
+    it("delivers frames intact, in order and once, including empty and large ones", () =>
       side.run(async (place) => {
         const { inbox, pull } = await open(place);
         const push = pusher(place).links.push(pull.address);
@@ -61,7 +61,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await Promise.all([push.close(), pull.close()]);
       }));
 
-    it("takes frames before the puller is there", () =>
+    it("queues frames until the puller is listening", () =>
       side.run(async (place) => {
         const first = await open(place);
         await first.pull.close();
@@ -76,7 +76,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await Promise.all([push.close(), pull.close()]);
       }));
 
-    it("has one puller take from many pushers, each in its order", () =>
+    it("delivers frames from many pushers to one puller, in each pusher's order", () =>
       side.run(async (place) => {
         const { inbox, pull } = await open(place);
         const pushes: PushLink[] = ["a", "b", "c"].map(() => pusher(place).links.push(pull.address));
@@ -122,7 +122,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await Promise.all([push.close(), pull.close()]);
       }));
 
-    it("comes back to a puller that was closed and opened again", () =>
+    it("reconnects to a puller that was closed and opened again", () =>
       side.run(async (place) => {
         const first = await open(place);
         const push = pusher(place).links.push(first.pull.address);
@@ -146,7 +146,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await Promise.all([push.close(), pull.close()]);
       }));
 
-    it("sends what waits while it lingers", () =>
+    it("sends queued frames during the linger time of close", () =>
       side.run(async (place) => {
         const { inbox, pull } = await open(place);
         const push = pusher(place).links.push(pull.address);
@@ -157,7 +157,7 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await pull.close();
       }));
 
-    it("closes at once without lingering, even when nobody is there", () =>
+    it("closes at once without a linger time, even when no puller is listening", () =>
       side.run(async (place) => {
         const { pull } = await open(place);
         await pull.close();
@@ -166,14 +166,14 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
         await push.close();
       }));
 
-    it("refuses an address that is taken", () =>
+    it("rejects an address in use with EADDRINUSE", () =>
       side.run(async (place) => {
         const { pull } = await open(place);
         assert.equal(await codeOf(place.runtime.links.pull(pull.address, () => {})), "EADDRINUSE");
         await pull.close();
       }));
 
-    it("refuses what is no address", () =>
+    it("rejects an invalid address with EINVAL", () =>
       side.run(async ({ runtime }) => {
         await assert.rejects(
           runtime.links.pull("nowhere", () => {}),

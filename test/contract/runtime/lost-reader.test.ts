@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { it } from "node:test";
 import { deadline, repositoryRoot, timeouts } from "../../kit/index.ts";
 
-it("a process goes on when nobody reads its log any more", async () => {
+it("a process keeps running when the reader of its stderr closes the pipe", async () => {
   const child = join(repositoryRoot, "test", "contract", "runtime", "child.ts");
   const chatter = spawn(process.execPath, ["--conditions=storm-lab-source", child, "chatter"], {
     stdio: ["ignore", "ignore", "pipe"],

@@ -19,7 +19,7 @@ async function connected(place: Place, options = { answersEnd: true }) {
 
 for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSide())]) {
   describe(`net, ${side.name}`, () => {
-    it("carries bytes both ways, in order, whatever the pieces", () =>
+    it("delivers bytes in both directions and in order, however they are chunked", () =>
       side.run(async (place) => {
         const { listener, client, server } = await connected(place);
         for (let i = 0; i < 200; i++) client.socket.write(text(`${i},`));
@@ -37,7 +37,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await Promise.all([client.closed, server.closed, listener.close()]);
       }));
 
-    it("ends in order: what was written arrives before the end, close comes once and last", () =>
+    it("delivers all written data after end(), then emits close once and last", () =>
       side.run(async (place) => {
         const { listener, client, server } = await connected(place);
         client.socket.write(text("last words"));
@@ -65,7 +65,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await listener.close();
       }));
 
-    it("says false above its mark, buffers, drains, and loses nothing", () =>
+    it("returns false from write above the high-water mark, buffers, drains, and loses nothing", () =>
       side.run(async (place) => {
         const { listener, client, server } = await connected(place);
         server.socket.pause();
@@ -104,7 +104,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await listener.close();
       }));
 
-    it("says while it is paused that the peer has left, and delivers what came before", () =>
+    it("reports the peer's disconnect while paused, and delivers the earlier data on resume", () =>
       side.run(async ({ runtime, peer, host }) => {
         const [left, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
         const accepted = Promise.withResolvers<Socket>();
@@ -131,7 +131,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await listener.close();
       }));
 
-    it("closes at once on destroy, and tells the peer", () =>
+    it("closes both ends at once on destroy, and ignores later writes", () =>
       side.run(async (place) => {
         const { listener, client, server } = await connected(place);
         client.socket.destroy();
@@ -145,7 +145,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await listener.close();
       }));
 
-    it("resets a peer that writes to what was destroyed", () =>
+    it("resets a peer that writes to a destroyed socket", () =>
       side.run(async (place) => {
         const { listener, client, server } = await connected(place, { answersEnd: false });
         client.socket.destroy();
@@ -159,7 +159,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await listener.close();
       }));
 
-    it("refuses where nobody listens, and where the listener was closed", () =>
+    it("fails with ECONNREFUSED on the port of a closed listener, and can listen there again", () =>
       side.run(async (place) => {
         const listener = await place.runtime.net.listen({ port: 0 }, () => {});
         await listener.close();
@@ -171,7 +171,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await again.close();
       }));
 
-    it("refuses a port that is taken", () =>
+    it("fails with EADDRINUSE on a port in use", () =>
       side.run(async (place) => {
         const listener = await place.runtime.net.listen({ port: 0 }, () => {});
         assert.equal(await codeOf(place.runtime.net.listen({ port: listener.port }, () => {})), "EADDRINUSE");
@@ -188,7 +188,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         await Promise.all([client.closed, server.closed]);
       }));
 
-    it("listens on the loopback alone when told to, and on every address when not", () =>
+    it("listens only on loopback when that host is given, and on every address by default", () =>
       side.run(async ({ runtime }) => {
         const sockets: Socket[] = [];
         const local = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, (socket) => sockets.push(socket));
@@ -206,13 +206,13 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         assert.equal(sockets.length, 0);
       }));
 
-    it("knows no host of a name that cannot exist", () =>
+    it("fails with ENOTFOUND for a host name that cannot exist", () =>
       side.run(async ({ runtime }) => {
         const options = { host: "x".repeat(64), port: 1, timeoutMs };
         assert.equal(await codeOf(runtime.net.connect(options)), "ENOTFOUND");
       }));
 
-    it("hands a socket's handlers what came before they were set in the same turn", () =>
+    it("delivers data that arrived before a socket's handlers were set in the same turn", () =>
       side.run(async (place) => {
         const listener = await place.runtime.net.listen({ port: 0 }, (socket) => {
           const server = new Conversation(socket);

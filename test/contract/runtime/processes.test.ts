@@ -30,7 +30,7 @@ function nextMessage(child: Child): Promise<unknown> {
 
 for (const side of bothSides) {
   describe(`processes, ${side.name}`, () => {
-    it("says how a child ended, and that it is no longer there", () =>
+    it("reports a child's exit code, and that the child is no longer alive", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["exit", "3"]);
         assert.ok(child.pid > 0 && child.pid !== runtime.processes.pid);
@@ -40,7 +40,7 @@ for (const side of bothSides) {
         child.signal("SIGKILL");
       }));
 
-    it("runs a child with a small heap as any other", () =>
+    it("runs a child with a small heap and reports its exit code", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["exit", "4"], { heap: "small" });
         assert.deepEqual(await child.exited, { code: 4, signal: null });
@@ -80,7 +80,7 @@ for (const side of bothSides) {
         assert.deepEqual(await other.exited, { code: null, signal: "SIGTERM" });
       }));
 
-    it("tells a process from any other that has or had its id", () =>
+    it("gives a live process a stable, distinct identity, and a dead one none", () =>
       side.run(async ({ runtime }) => {
         const { processes } = runtime;
         const child = await spawn(runtime, ["run"]);
@@ -94,7 +94,7 @@ for (const side of bothSides) {
         for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.identity(nobody), null);
       }));
 
-    it("tells what processor time a process has taken, where the system tells it", () =>
+    it("reports a process's CPU time, where the system provides it", () =>
       side.run(async ({ runtime }) => {
         const { processes } = runtime;
         const before = processes.cpuMs(processes.pid);
@@ -108,7 +108,7 @@ for (const side of bothSides) {
         );
       }));
 
-    it("tells what memory a process holds, where the system tells it", () =>
+    it("reports a process's resident memory, where the system provides it", () =>
       side.run(async ({ runtime }) => {
         const { processes } = runtime;
         for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.residentBytes(nobody), null);
@@ -124,7 +124,7 @@ for (const side of bothSides) {
         assert.equal(processes.residentBytes(child.pid), null);
       }));
 
-    it("lets a process answer SIGTERM itself", () =>
+    it("lets a process handle SIGTERM itself", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["obey"], { channel: true });
         assert.equal(await nextMessage(child), "ready");
@@ -153,7 +153,7 @@ for (const side of bothSides) {
         assert.deepEqual(await child.exited, { code: null, signal: "SIGKILL" });
       }));
 
-    it("gives the child its folder, its variables and its words, and takes its lines", () =>
+    it("passes cwd, environment and args to a child, and captures its output lines", () =>
       side.run(async ({ runtime, directory }) => {
         const env = { STORM_LAB_TEST: "set" };
         const writer = await spawn(runtime, ["write", "note"], { cwd: directory, env });
@@ -166,7 +166,7 @@ for (const side of bothSides) {
         assert.deepEqual(lines, ["stderr one", "stderr two"]);
       }));
 
-    it("talks with a child over its standard input and output, however slowly it reads", () =>
+    it("exchanges data with a child over stdin and stdout, with backpressure when it reads slowly", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["converse", "50"], { output: "talk" });
         const pipe = child.pipe ?? assert.fail("a child that talks has a pipe");
@@ -195,7 +195,7 @@ for (const side of bothSides) {
         assert.deepEqual(errors, ["stderr enough"]);
       }));
 
-    it("sees the end of a child that was killed while it talked", () =>
+    it("reports the exit and closes the pipe when a piped child is killed", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["converse", "0"], { output: "talk" });
         const closed = Promise.withResolvers<void>();
@@ -226,7 +226,7 @@ for (const side of bothSides) {
         );
       }));
 
-    it("takes its children with it, even when it is killed", () =>
+    it("ends the children of a process, even when it is killed with SIGKILL", () =>
       side.run(async ({ runtime }) => {
         const parent = await spawn(runtime, ["parent"], { channel: true });
         const grandchildren = (await nextMessage(parent)) as number[];
@@ -253,7 +253,7 @@ for (const side of bothSides) {
         }
       }));
 
-    it("has no channel where none was asked for", () =>
+    it("gives a child no message channel unless one is requested", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["echo"]);
         assert.deepEqual(await child.exited, { code: 98, signal: null });

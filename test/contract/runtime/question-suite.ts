@@ -13,8 +13,8 @@ const briefMs = 300;
 const echo: Answer = async (question) => text(`${words(question)}!`);
 
 export function questionSuite(side: Side): void {
-  describe(`questions, ${side.name}`, () => {
-    it("answers each asker with its own answer, again and again", () =>
+  describe(`request-reply links, ${side.name}`, () => {
+    it("sends each client the responses to its own requests, over many requests", () =>
       side.run(async ({ runtime, peer, host }) => {
         const server = await runtime.links.reply("tcp://0.0.0.0:0", echo, maxBytes);
         const askers = ["a", "b", "c"].map((name) => [name, peer.links.request(at(host, server), maxBytes)] as const);
@@ -28,7 +28,7 @@ export function questionSuite(side: Side): void {
         await server.close();
       }));
 
-    it("answers one question after the other", () =>
+    it("handles one request at a time", () =>
       side.run(async ({ runtime, peer, host }) => {
         let inside = 0;
         let most = 0;
@@ -45,7 +45,7 @@ export function questionSuite(side: Side): void {
         await Promise.all([...askers.map((asker) => asker.close()), server.close()]);
       }));
 
-    it("tells of no answer, and gets one once somebody is there again", () =>
+    it("returns null on timeout, and gets a response once a server is listening again", () =>
       side.run(async ({ runtime, peer, host }) => {
         const first = await runtime.links.reply("tcp://0.0.0.0:0", echo, maxBytes);
         const address = first.address;
@@ -60,7 +60,7 @@ export function questionSuite(side: Side): void {
         await Promise.all([asker.close(), second.close()]);
       }));
 
-    it("never takes a late answer for the next one", () =>
+    it("never returns a late response for the next request", () =>
       side.run(async ({ runtime, peer, host }) => {
         const slowly: Answer = async (question) => {
           if (words(question) === "slow") await pause(runtime, 2 * briefMs);
@@ -73,7 +73,7 @@ export function questionSuite(side: Side): void {
         await Promise.all([asker.close(), server.close()]);
       }));
 
-    it("cuts off who sends too much, and goes on with the others", () =>
+    it("drops a client whose request is too large, and keeps serving the others", () =>
       side.run(async ({ runtime, peer, host }) => {
         const server = await runtime.links.reply("tcp://0.0.0.0:0", echo, maxBytes);
         const [rude, polite] = [1, 2].map(() => peer.links.request(at(host, server), maxBytes));
@@ -82,7 +82,7 @@ export function questionSuite(side: Side): void {
         await Promise.all([rude?.close(), polite?.close(), server.close()]);
       }));
 
-    it("lets go of a question that is under way when it is closed", () =>
+    it("resolves a pending request with null on close", () =>
       side.run(async ({ runtime, peer, host }) => {
         const server = await runtime.links.reply("tcp://0.0.0.0:0", echo, maxBytes);
         await server.close();
@@ -93,7 +93,7 @@ export function questionSuite(side: Side): void {
         assert.equal(await asked, null);
       }));
 
-    it("refuses an address that is taken, and one that is none", () =>
+    it("rejects an address that is in use or invalid", () =>
       side.run(async ({ runtime }) => {
         const server = await runtime.links.reply("tcp://127.0.0.1:0", echo, maxBytes);
         assert.equal(await codeOf(runtime.links.reply(server.address, echo, maxBytes)), "EADDRINUSE");

@@ -52,7 +52,7 @@ for (const side of bothSides) {
         assert.equal(calls, 4);
       }));
 
-    it("runs soon after the current turn and in order, before a timer of some milliseconds", () =>
+    it("runs soon() callbacks in order after the current turn, and before a 30 ms timer", () =>
       side.run(async ({ runtime }) => {
         const order: string[] = [];
         await new Promise<void>((resolve) => {
@@ -66,7 +66,7 @@ for (const side of bothSides) {
         assert.deepEqual(order, ["now", ...Array.from({ length: 20 }, (_, i) => `soon ${i}`), "after"]);
       }));
 
-    it("has clocks that go on", () =>
+    it("has a wall clock that advances, in integer milliseconds", () =>
       side.run(async ({ runtime }) => {
         const wallMs = runtime.clock.nowMs();
         await pause(runtime, 20);
@@ -74,7 +74,7 @@ for (const side of bothSides) {
         assert.ok(runtime.clock.nowMs() >= wallMs + 10);
       }));
 
-    it("draws numbers within their bounds", () =>
+    it("generates random numbers within their bounds", () =>
       side.run(async ({ runtime }) => {
         const { random } = runtime;
         for (let i = 0; i < 1000; i++) {

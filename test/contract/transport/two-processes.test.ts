@@ -115,7 +115,7 @@ test("a receiver that is killed and started again receives again, in order, and 
   await endpoint.close(0);
 });
 
-test("a receiver that stands still stops its sender, and nothing is lost", async () => {
+test("a paused receiver applies backpressure to its sender, and nothing is lost", async () => {
   const address = `tcp://127.0.0.1:${await freePort()}`;
   const { endpoint, seen } = await openSender(address);
   await using receiver = startWorker("receive", address);
@@ -140,7 +140,7 @@ test("a receiver that stands still stops its sender, and nothing is lost", async
   await endpoint.close(0);
 });
 
-test("anything else that talks to a worker's port is refused and reported, and tuples go on", async () => {
+test("foreign traffic on a worker's port is refused and reported, and tuples still arrive", async () => {
   const seen = new Recorder();
   const links = zeromqLinks();
   const transport = frameTransport(runtime, { worker: 2, topologyId: "word-count-1", listen: "tcp://127.0.0.1:0" });

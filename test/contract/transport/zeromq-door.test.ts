@@ -8,8 +8,8 @@ import { deadline, timeouts } from "../../kit/index.ts";
 
 const maxBytes = 1000;
 
-describe("a port of ZeroMQ that is open to the network", () => {
-  it("cuts off a message whose parts are too much together, says so, and tells who asks", async () => {
+describe("a ZeroMQ port that is open to the network", () => {
+  it("drops and logs a sender of an oversized multipart message, and gives handlers the client's address", async () => {
     const told = Promise.withResolvers<string>();
     const runtime = realRuntime({
       ...{ name: "door", self: { command: [] }, links: zeromqLinks(), level: "warn" },

@@ -11,7 +11,7 @@ import { Recorder } from "./stage.ts";
 
 const runtime = realRuntime({ name: "test", self: { command: [] }, links: zeromqLinks() });
 
-test("an address that is none is a problem of the endpoint, once, and the endpoint still closes", async () => {
+test("an invalid peer address is reported once as an endpoint problem, and the endpoint still closes", async () => {
   const seen = new Recorder();
   const transport = frameTransport(runtime, { worker: 1, topologyId: "word-count-1", listen: "tcp://127.0.0.1:0" });
   const endpoint = await transport.open(seen);
@@ -29,7 +29,7 @@ test("an address that is none is a problem of the endpoint, once, and the endpoi
   assert.match(seen.problems[0]?.message ?? "", /worker 2 at carrier-pigeon:\/\/coop cannot send/);
 });
 
-test("an address that cannot be listened on says why", async () => {
+test("listening on an unusable address rejects with the matching error code", async () => {
   const { links } = runtime;
   const codeOf = (address: string) =>
     links
@@ -45,7 +45,7 @@ test("an address that cannot be listened on says why", async () => {
   assert.equal(await codeOf(`ipc://${directory.join("no-such-folder", "socket")}`), "ENOENT");
 });
 
-test("a path that a dead process has left behind is taken over", async () => {
+test("a stale IPC socket file of a dead process is reused", async () => {
   await using directory = await temporaryDirectory();
   const address = `ipc://${directory.join("socket")}`;
   const server = createServer().listen(directory.join("other"));

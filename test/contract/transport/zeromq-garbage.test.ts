@@ -21,7 +21,7 @@ async function shoutAt({ net, random }: Runtime, address: string): Promise<void>
 }
 
 describe("links over ZeroMQ that are sent garbage", () => {
-  it("go on taking frames", async () => {
+  it("keep receiving frames", async () => {
     const { promise: came, resolve } = Promise.withResolvers<void>();
     // Some garbage looks like a frame of ZeroMQ's first protocol, and arrives as one.
     const pull = await runtime.links.pull("tcp://127.0.0.1:0", (frame) => {
@@ -34,7 +34,7 @@ describe("links over ZeroMQ that are sent garbage", () => {
     await Promise.all([push.close(), pull.close()]);
   });
 
-  it("go on answering questions", async () => {
+  it("keep responding to requests", async () => {
     const reply = await runtime.links.reply("tcp://127.0.0.1:0", async (question) => question, 1000);
     for (let shout = 0; shout < shouts; shout++) await shoutAt(runtime, reply.address);
     const request = runtime.links.request(reply.address, 1000);

@@ -23,13 +23,13 @@ function startWithout(code: string) {
   ]);
 }
 
-test("a process that makes no link does without the package", async () => {
+test("a process that opens no link runs without the zeromq package", async () => {
   await using child = startWithout(`zeromqLinks(); console.log("fine");`);
   await child.assertExit(0, timeouts.response);
   assert.equal(child.stdout, "fine\n");
 });
 
-test("without the package both ends of a link say what is wrong and what to do", async () => {
+test("without the zeromq package, pull and push both reject with SL-ZEROMQ-LOAD, a cause and a hint", async () => {
   await using child = startWithout(`
     const say = (error) => console.log(JSON.stringify([error.code, error.message, error.why, error.hint, error.exitCode]));
     const links = zeromqLinks();

@@ -14,7 +14,7 @@ import { interopSkipped } from "../interop.ts";
 const archive = "apache-storm-2.8.3.tar.gz";
 const runtime = realRuntime({ name: "test", self: { command: [] }, level: "error" });
 
-describe("an archive of Apache's", { skip: interopSkipped }, () => {
+describe("an Apache release archive", { skip: interopSkipped }, () => {
   let directory: TemporaryDirectory;
   /** The folder has the structure of Apache's own server: the project's keys are in the parent folder of its releases. */
   let release: string;
@@ -57,7 +57,7 @@ describe("an archive of Apache's", { skip: interopSkipped }, () => {
     assert.deepEqual(await get(join(release, archive)), all);
   });
 
-  it("may have its checksum as gpg prints it, or none", async () => {
+  it("is accepted with a checksum in gpg's format, or without a checksum file", async () => {
     const source = await changed(async (folder) => {
       const text = execFileSync("gpg", ["--homedir", directory.path, "--print-md", "SHA512", archive], { cwd: folder });
       assert.match(text.toString(), /^apache-storm.*: [0-9A-F]{4,8} /);
@@ -67,7 +67,7 @@ describe("an archive of Apache's", { skip: interopSkipped }, () => {
     assert.deepEqual(await get(await changed((folder) => rm(join(folder, `${archive}.sha512`)))), all);
   });
 
-  it("is refused when it is not what was published", async () => {
+  it("is refused when its checksum or its signature does not match", async () => {
     await refused(await changed((folder) => appendFile(join(folder, archive), "x")), /checksum differs/);
     const withoutSum = async (folder: string) => {
       await rm(join(folder, `${archive}.sha512`));
@@ -77,7 +77,7 @@ describe("an archive of Apache's", { skip: interopSkipped }, () => {
     await refused(await changed((folder) => writeFile(join(folder, "KEYS"), "")), /no key in KEYS/);
   });
 
-  it("is refused when it is cut short, or holds something else", async () => {
+  it("is refused when it is truncated, missing, or not a Storm release", async () => {
     const bare = async (folder: string) => {
       for (const end of ["sha512", "asc"]) await rm(join(folder, `${archive}.${end}`));
     };
@@ -94,7 +94,7 @@ describe("an archive of Apache's", { skip: interopSkipped }, () => {
     await refused(join(release, "none.tar.gz"), /does not exist/);
   });
 
-  it("comes from a server, with its checksum beside it", async () => {
+  it("is downloaded from a server, which must have its checksum file too", async () => {
     const server = createServer((request, answer) => {
       readFile(join(release, "..", request.url ?? "")).then(
         (bytes) => answer.end(bytes),

@@ -85,7 +85,7 @@ async function keepsBlobs(client: NimbusClient): Promise<void> {
   await assert.rejects(downloadBlob(client, "none"), (error) => KeyNotFoundException.is(error));
 }
 
-test("Apache Storm's nimbus is found, takes files and topologies, and gives them back", {
+test("our client finds Apache Storm's nimbus, uploads files and topologies, and reads them back", {
   skip: interopSkipped,
 }, async () => {
   await using directory = await temporaryDirectory();

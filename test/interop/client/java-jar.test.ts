@@ -60,7 +60,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     await cluster.run(["kill", "words", "-w", "0"]);
   });
 
-  test("tells a program which names its topology, and keeps its words apart", async () => {
+  test("is submitted with --storm-home, and the program's output stays out of the JSON on stdout", async () => {
     const words = [jars.jar, "WordCount", "read", cluster.directory.path, "1", "1", "--no-wait", "--output", "json"];
     const home = cluster.directory.join("lab", "apache", `apache-storm-${apacheStormVersion}`);
     const { stdout, stderr } = await submit(["--storm-home", home, "--jars", jars.counting, ...words]);
@@ -69,7 +69,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     await cluster.run(["kill", "read", "-w", "0"]);
   });
 
-  test("gets artifacts that its jar lacks, for itself and for the workers", async () => {
+  test("gets missing dependencies from --artifacts, for its main class and for the workers", async () => {
     const results = cluster.directory.join("capitals");
     await mkdir(results);
     const words = [await capitalsJar(cluster.directory.path), "Capitals", results, `${lines}`];
@@ -90,7 +90,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
     );
   });
 
-  test("says which class was meant, and that a program has failed", async () => {
+  test("is reported with a suggested class for a wrong class name, and with the exception when main throws", async () => {
     const wrong = await submit([jars.jar, "org.example.wordcount"], 2);
     assert.match(wrong.stderr, /SL-JAR-CLASS.*has no class org\.example\.wordcount/);
     assert.match(wrong.stderr, /storm-lab submit .*\.jar WordCount/);

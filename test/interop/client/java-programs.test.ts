@@ -28,7 +28,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(output, /storm-lab submit app\.jar Student submit$/m);
   });
 
-  it("does so with its own LocalCluster, too, and is not told to submit", async () => {
+  it("prints in cleanup() with its own LocalCluster too, and gets no hint to submit", async () => {
     const output = await lab.run(["local", "app.jar", "Student", "own-cluster"]);
     assert.match(output, /^counted \{a=2, b=2\}$/m);
     assert.match(output, /makes its own LocalCluster/);
@@ -56,12 +56,12 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       await lab.up("--file", "small.yaml");
     });
 
-    it("ends submit when main throws, although another thread goes on", async () => {
+    it("ends submit when main throws, although another thread is still running", async () => {
       const errors = await lab.run(["submit", "app.jar", "Student", "thread"], refused);
       assert.match(errors, /threw IllegalStateException: my mistake\n.* thrown at Student\.main\(programs\.java:\d+\)/);
     });
 
-    it("is told what to type for a missing argument, a wrong class and a taken name", async () => {
+    it("gets a usable error for a missing argument, a wrong class and a topology name in use", async () => {
       assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /got 0 argument/);
       await lab.typed(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
       await lab.typed(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));

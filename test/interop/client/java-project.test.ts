@@ -22,7 +22,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
   const local = (...words: readonly string[]) =>
     startStormLab(["local", "target/counting.jar", ...words], { cwd: directory.join("counting"), env: env() });
 
-  it("passes its own test, and becomes a jar", async () => {
+  it("passes its own test, and builds a jar", async () => {
     await outputOf(
       startStormLab(["new", "java", "counting"], { cwd: directory.path, env: env() }),
       timeouts.largeCluster,
@@ -31,7 +31,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
     assert.match(await outputOf(maven, timeouts.largeCluster), /Tests run: 1, Failures: 0, Errors: 0/);
   });
 
-  it("counts in local mode, without Storm's own lines, and ends by itself", async () => {
+  it("counts words in local mode without Storm's log lines, and exits by itself", async () => {
     await using run = local("org.example.WordCountTopology", "--output", "json");
     await run.assertExit(0, timeouts.largeCluster);
     const { components } = JSON.parse(run.stdout);
@@ -42,7 +42,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
     assert.deepEqual((await readdir(directory.path)).sort(), ["counting", "home"], "nothing is left behind");
   });
 
-  it("is told which class was meant", async () => {
+  it("gets the fully qualified class name suggested when the package is omitted", async () => {
     await using wrong = local("WordCountTopology");
     await wrong.assertExit(2, timeouts.largeCluster);
     assert.match(wrong.stderr, /storm-lab local target\/counting\.jar org\.example\.WordCountTopology$/m);

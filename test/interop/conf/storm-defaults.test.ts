@@ -15,7 +15,7 @@ const here = new Set(["dev.zookeeper.path"]);
 /** The UI listens only on this machine (decision 021). */
 const others = new Map([["ui.host", "127.0.0.1"]]);
 
-test("Storm's defaults are ours", { skip: interopSkipped }, async () => {
+test("our conf defaults match Apache Storm's", { skip: interopSkipped }, async () => {
   const java = ["-cp", join(await apacheStormJars(), "*"), program];
   const { stdout } = await promisify(execFile)("java", java, { timeout: timeouts.command });
   const defaults = JSON.parse(stdout.slice(stdout.indexOf("{"))) as Record<string, unknown>;

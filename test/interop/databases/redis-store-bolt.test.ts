@@ -59,7 +59,7 @@ function createListTopology(port: number, items: readonly string[][], record: Li
 }
 
 describe("RedisStoreBolt", { skip: interopSkipped }, () => {
-  it("writes every type as Storm's does, and fails what Redis refuses", () =>
+  it("writes every data type as Storm's bolt does, and fails the tuples that Redis refuses", () =>
     realSide().run(async ({ runtime, directory }) => {
       await using server = new RedisServer(directory, await freePort());
       await server.start();
@@ -134,7 +134,7 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
       assert.deepEqual(await newMaster.call("LRANGE", "LIST a", 0, -1), ["1"]);
     }));
 
-  it("leaves the error of the user's bolt the error of a local run", () =>
+  it("does not mask the error of the user's bolt in a local run", () =>
     realSide().run(async ({ directory }) => {
       await using server = new RedisServer(directory, await freePort());
       await server.start();

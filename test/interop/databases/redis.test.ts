@@ -32,7 +32,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       }),
   });
 
-  it("is waited for while it is started again, and has what it had acknowledged", () =>
+  it("is waited for during a restart, and keeps every acknowledged write", () =>
     withRedis(async (server, open) => {
       const database = await open();
       for (let round = 1; round <= 5; round++) {
@@ -55,7 +55,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       await database.close();
     }));
 
-  it("is given up after ten seconds, killed or stopped", () =>
+  it("fails requests with SL-DATABASE-AWAY after ten seconds when it is killed or paused", () =>
     withRedis(async (server, open, clock) => {
       const database = await open();
       server.signal("SIGSTOP");
@@ -71,7 +71,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       await database.close();
     }));
 
-  it("says what it refuses", () =>
+  it("reports a missing or wrong password as SL-DATABASE-REFUSED, and accepts the right one", () =>
     withRedis(
       async (_server, open) => {
         await assert.rejects(open(), { code: "SL-DATABASE-REFUSED", message: /NOAUTH/ });
@@ -96,7 +96,7 @@ describe("Redis", { skip: interopSkipped }, () => {
       await database.close();
     }));
 
-  it("keeps no state if it evicts keys, unless the address allows that; a sink may still write", () =>
+  it("is refused for state if it evicts keys, unless the address allows that; a sink may still write", () =>
     realSide().run(async ({ runtime, directory }) => {
       await using server = new RedisServer(directory, await freePort());
       await server.start("--maxmemory", "8mb", "--maxmemory-policy", "allkeys-lru");

@@ -35,29 +35,32 @@ class Count extends BaseStatefulBolt<KeyValueState<string, number>> {
   }
 }
 
-test("a bolt that starts empty beside a state of storm-redis reports that", { skip: interopSkipped }, () =>
-  realSide().run(async ({ runtime, directory }) => {
-    await using server = new RedisServer(directory, await freePort());
-    await server.start();
-    await server.call("HSET", "count-7$txid", "commit", "12");
-    const conf = {
-      "topology.state.provider": "org.apache.storm.redis.state.RedisKeyValueStateProvider",
-      "topology.state.provider.config": JSON.stringify({ jedisPoolConfig: { port: server.port } }),
-      "topology.state.checkpoint.interval.ms": 100,
-    };
-    const collectErrors = async (): Promise<string[]> => {
-      const errors: string[] = [];
-      const builder = new TopologyBuilder();
-      builder.setSpout("words", listSpout([["a"]], new ListRecord()));
-      for (const name of ["count", "other"]) builder.setBolt(name, new Count()).shuffleGrouping("words");
-      await using cluster = new LocalCluster({ runtime, onError: ({ message }) => errors.push(message) });
-      await (await cluster.submitTopology("words", conf, builder.createTopology())).waitForCompletion();
-      return errors;
-    };
-    const errors = await collectErrors();
-    assert.equal(errors.length, 1, errors.join("\n"));
-    assert.match(errors.join(), /count starts with an empty state.*storm-redis/);
-    assert.deepEqual(await collectErrors(), [], "now it has a state of its own");
-    assert.equal(await server.call("HGET", "count-7$txid", "commit"), "12");
-  }),
+test(
+  "a stateful bolt that starts empty reports an existing storm-redis state, and leaves it intact",
+  { skip: interopSkipped },
+  () =>
+    realSide().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await freePort());
+      await server.start();
+      await server.call("HSET", "count-7$txid", "commit", "12");
+      const conf = {
+        "topology.state.provider": "org.apache.storm.redis.state.RedisKeyValueStateProvider",
+        "topology.state.provider.config": JSON.stringify({ jedisPoolConfig: { port: server.port } }),
+        "topology.state.checkpoint.interval.ms": 100,
+      };
+      const collectErrors = async (): Promise<string[]> => {
+        const errors: string[] = [];
+        const builder = new TopologyBuilder();
+        builder.setSpout("words", listSpout([["a"]], new ListRecord()));
+        for (const name of ["count", "other"]) builder.setBolt(name, new Count()).shuffleGrouping("words");
+        await using cluster = new LocalCluster({ runtime, onError: ({ message }) => errors.push(message) });
+        await (await cluster.submitTopology("words", conf, builder.createTopology())).waitForCompletion();
+        return errors;
+      };
+      const errors = await collectErrors();
+      assert.equal(errors.length, 1, errors.join("\n"));
+      assert.match(errors.join(), /count starts with an empty state.*storm-redis/);
+      assert.deepEqual(await collectErrors(), [], "now it has a state of its own");
+      assert.equal(await server.call("HGET", "count-7$txid", "commit"), "12");
+    }),
 );

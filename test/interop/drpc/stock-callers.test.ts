@@ -45,7 +45,9 @@ async function serve(directory: Parameters<typeof startDRPCProcess>[0]) {
   };
 }
 
-test("Apache Storm's DRPC client calls, and its invocations client answers", { skip: interopSkipped }, async () => {
+test("Apache Storm's DRPC client and invocations client work against our DRPC server", {
+  skip: interopSkipped,
+}, async () => {
   await using directory = await temporaryDirectory();
   await using server = await serve(directory);
   const program = join(folder, "stock-client.java");
@@ -70,7 +72,9 @@ test("Apache Storm's DRPC client calls, and its invocations client answers", { s
   ]);
 });
 
-test("Apache Storm's DRPCSpout and ReturnResults answer", { skip: interopSkipped }, async () => {
+test("Apache Storm's DRPCSpout and ReturnResults answer calls through our DRPC server", {
+  skip: interopSkipped,
+}, async () => {
   await using directory = await temporaryDirectory();
   await using child = startDRPCProcess(directory, freePorts);
   const { port, invocationsPort } = await child.ports;
@@ -87,7 +91,7 @@ test("Apache Storm's DRPCSpout and ReturnResults answer", { skip: interopSkipped
   assert.deepEqual(said, ["answer hello!", "answer !", "answer größe-字-😀!"]);
 });
 
-test("a Thrift client in Python calls", { skip: interopSkipped }, async () => {
+test("a Python Thrift client gets results and errors from our DRPC server", { skip: interopSkipped }, async () => {
   await using directory = await temporaryDirectory();
   await using server = await serve(directory);
   const interpreter = await pythonWith("thriftpy2", "0.7.1");
@@ -105,7 +109,7 @@ test("a Thrift client in Python calls", { skip: interopSkipped }, async () => {
   ]);
 });
 
-test("curl calls", { skip: interopSkipped }, async () => {
+test("curl gets results and errors from our DRPC server over HTTP", { skip: interopSkipped }, async () => {
   await using directory = await temporaryDirectory();
   await using server = await serve(directory);
   const base = `http://${host}:${server.httpPort}/drpc`;

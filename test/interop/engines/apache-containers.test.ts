@@ -21,7 +21,7 @@ ${quickJava}`;
 const lastResults =
   'cat "$(ls -d clusters/three/node2/logs/workers-artifacts/* | tail -1)"/*/results*.json 2>/dev/null || :';
 
-describe("Apache's own programs in containers", { skip: interopSkipped }, () => {
+describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
   let lab: ContainerLab;
   before(async () => {
     lab = await startContainerLab();
@@ -53,13 +53,13 @@ describe("Apache's own programs in containers", { skip: interopSkipped }, () => 
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });
 
-  it("count on there, and give it back", async () => {
+  it("keep counting words, and the cluster migrates back to storm-lab", async () => {
     await assertCounts();
     assert.match(await run("migrate", "storm-lab", "--yes", "-w", "1"), /✓ submit word-count again\n/);
     await assertCounts();
   });
 
-  it("go without a trace", async () => {
+  it("are removed by down, with all containers and images", async () => {
     await run("down", "--yes");
     assert.deepEqual(await lab.docker("ps", "--all", "--quiet"), []);
     assert.deepEqual(await lab.docker("images", "--all", "--quiet"), []);

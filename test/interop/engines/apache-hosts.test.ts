@@ -23,7 +23,7 @@ ${quickJava}`;
 const lastResults =
   'cat "$(ls -d clusters/three/node*/logs/workers-artifacts/* | tail -1)"/*/results*.json 2>/dev/null || :';
 
-describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped }, () => {
+describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts(quickHosts);
@@ -33,7 +33,7 @@ describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped
 
   const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.job);
 
-  it("are got here, and each host is given what its daemons need", async () => {
+  it("are downloaded on this machine, and each host receives only what its daemons need", async () => {
     const text = await run("up", "--yes");
     assert.match(text, /✓ get Apache Storm [\d.]+ from Maven Central\n/);
     const given = [...text.matchAll(/✓ (node\d): put (Apache \w+)/g)].map(([, node, what]) => `${node} ${what}`);
@@ -66,7 +66,7 @@ describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped
     assert.match(await run("logs", "word-count"), /\[INFO\]/);
   });
 
-  it("give the cluster to storm-lab, with the topology", async () => {
+  it("are replaced by storm-lab's on migrate, and the topology keeps running", async () => {
     const text = await run("migrate", "storm-lab", "--yes", "-w", "1");
     assert.match(text, /✓ node1: stop zookeeper1 .+: its configuration changes\n[\s\S]*✓ submit word-count again\n/);
     assert.match(await run("list"), /word-count +ACTIVE/);
@@ -74,7 +74,7 @@ describe("Apache's own programs on three hosts over SSH", { skip: interopSkipped
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });
 
-  it("go without a trace", async () => {
+  it("are removed by down, and leave no files on the hosts", async () => {
     await run("down", "--yes");
     const left = await Promise.all(lab.hosts.map(({ disk }) => readdir(join(disk, "home", hostUser.name))));
     assert.deepEqual(

@@ -20,7 +20,7 @@ ${quickJava}`;
 /** The exit code of a command that has found no leader in time. */
 const noLeader = 4;
 
-describe("two nimbuses of Apache Storm's", { skip: interopSkipped }, () => {
+describe("two Apache Storm nimbuses", { skip: interopSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts(quickHosts);
@@ -44,7 +44,7 @@ describe("two nimbuses of Apache Storm's", { skip: interopSkipped }, () => {
     await eventually(isReady, timeouts.largeCluster, "a nimbus that can take over");
   });
 
-  it("succeed each other right after a submit; commands wait for that, or say so", async (context) => {
+  it("fail over right after a submit; commands wait for the new leader, or report that there is none", async (context) => {
     await run("submit", "--no-wait", wordCount);
     const first = await leader();
     await run("fault", "kill", String(first));

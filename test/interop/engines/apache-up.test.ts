@@ -11,8 +11,8 @@ import { quickJava } from "./engine.ts";
 
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 
-describe("a cluster of Apache's own programs", { skip: interopSkipped }, () => {
-  it("comes up, runs a topology, is stopped and started by hand, and goes without a trace", async () => {
+describe("a cluster of Apache's daemons", { skip: interopSkipped }, () => {
+  it("starts, runs a topology, is stopped and started by its scripts, and leaves no process after down", async () => {
     await using lab = await clusterHome();
     const file = lab.directory.join("plan.yaml");
     // This is not the default version, which the engine contract tests.

@@ -10,14 +10,18 @@ import { Engine, quickJava } from "./engine.ts";
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 60);
 const options = { skip: interopSkipped, timeout: seconds * 2000 + timeouts.test };
 
-test("every sentence of a Java topology is acked, whatever is killed", options, async (context) => {
-  const engine = await Engine.start(`zookeeper: { servers: 1 }\n${quickJava}`);
-  await using lab = engine.lab;
-  const jar = await recordedWordCountJar(lab.directory.path);
-  await acksUnderKills(context, {
-    lab,
-    seconds,
-    kinds: ["worker", "supervisor", "nimbus", "node"],
-    submit: (args) => engine.run(["submit", jar, "RecordedWordCount", ...args]),
-  });
-});
+test(
+  "every sentence of a Java topology is acked while workers, supervisors, nimbus and nodes are killed",
+  options,
+  async (context) => {
+    const engine = await Engine.start(`zookeeper: { servers: 1 }\n${quickJava}`);
+    await using lab = engine.lab;
+    const jar = await recordedWordCountJar(lab.directory.path);
+    await acksUnderKills(context, {
+      lab,
+      seconds,
+      kinds: ["worker", "supervisor", "nimbus", "node"],
+      submit: (args) => engine.run(["submit", jar, "RecordedWordCount", ...args]),
+    });
+  },
+);

@@ -43,7 +43,7 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
     await eventually(async () => (await list()).length === 0 || undefined, timeouts.cluster, "an empty list");
   });
 
-  test("a function answers", async () => {
+  test("a DRPC topology answers a call", async () => {
     await using drpc = startDRPCProcess(cluster.directory, [...drpcPorts, "drpc.http.port=0"]);
     await drpc.ports;
     await cluster.run(["submit", "--no-wait", exclamation, "exclamation-drpc", "1"]);

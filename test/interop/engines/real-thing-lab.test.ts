@@ -7,7 +7,7 @@ import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 describe("lab 13", { skip: interopSkipped }, () => {
-  it("leads a cluster to Apache Storm and back", async () => {
+  it("passes lab verify: migrates a cluster to Apache Storm and back", async () => {
     await using home = await clusterHome();
     await using child = home.start(["lab", "verify", "real-thing"]);
     await child.assertExit(0, timeouts.test);

@@ -64,7 +64,7 @@ function comparable(topology: Told): unknown {
   return JSON.parse(text, (key, value: unknown) => (key === "topology.component.resources.map" ? undefined : value));
 }
 
-test("a file means the same to Apache Storm's Flux", { skip: interopSkipped }, async () => {
+test("we read a Flux file as the same topology as Apache Storm's Flux does", { skip: interopSkipped }, async () => {
   const { "topology.yaml": theirs = {} } = await readByStorm(folder, ["topology.yaml"]);
   assert.deepEqual(comparable(await readByUs(join(folder, "topology.yaml"))), comparable(theirs));
 });
@@ -91,7 +91,7 @@ async function write(directory: TemporaryDirectory): Promise<void> {
   for (const [file, text] of Object.entries(refused)) await writeFile(directory.join(file), text);
 }
 
-test("what Apache Storm's Flux refuses is refused", { skip: interopSkipped }, async () => {
+test("we reject the invalid files that Apache Storm's Flux rejects", { skip: interopSkipped }, async () => {
   await using directory = await temporaryDirectory();
   await write(directory);
   const theirs = await readByStorm(directory.path, Object.keys(refused));

@@ -105,7 +105,7 @@ export default () => ({ name: "lag", topology: builder.createTopology() });
 }
 
 describe("KafkaSpout", { skip: interopSkipped }, () => {
-  it("reads every record, goes on where its group was, and over a death of the broker", async () => {
+  it("reads every record, resumes at its group's committed offsets, and survives a broker restart", async () => {
     await using folder = await temporaryDirectory();
     await using broker = await KafkaBroker.start(folder.path);
     const words = new Words(broker);

@@ -56,7 +56,7 @@ async function assertOneMember(groupId: string): Promise<void> {
   assert.deepEqual([group?.state.toLowerCase(), group?.members.size], ["stable", 1]);
 }
 
-describe("KafkaSpout in trouble", { skip: interopSkipped }, () => {
+describe("KafkaSpout in edge cases", { skip: interopSkipped }, () => {
   before(async () => {
     const folder = resources.use(await temporaryDirectory());
     servers = resources.use(await KafkaBroker.start(folder.path)).address;
@@ -142,7 +142,7 @@ describe("KafkaSpout in trouble", { skip: interopSkipped }, () => {
     await assert.rejects(readToEnd(config), { message: /has no topic misspelt\./ });
   });
 
-  it("leaves the error of the user's bolt the error of a local run", async () => {
+  it("does not mask the error of the user's bolt in a local run", async () => {
     await assertFirstError(`const builder = new lab.TopologyBuilder();
   builder.setSpout("records", new lab.KafkaSpout(${JSON.stringify(await createTopic("broken", ["a"]))}));
   builder.setBolt("broken", new Broken()).shuffleGrouping("records");

@@ -12,7 +12,7 @@ const provesEveryStep = process.env.STORM_LAB_EVERY_STEP === "1";
 const settings = (repository: string) => `<settings><localRepository>${repository}</localRepository>
 <mirrors><mirror><id>away</id><mirrorOf>*</mirrorOf><url>https://127.0.0.1:1/</url></mirror></mirrors></settings>`;
 
-describe("a class room that writes Java", { skip: interopSkipped }, () => {
+describe("a classroom that uses Java", { skip: interopSkipped }, () => {
   it("builds and runs the labs from a bundle", async () => {
     await using room = await clusterHome();
     const cwd = room.directory.path;

@@ -38,7 +38,7 @@ const collector = createServer((request, response) => {
   }, response.destroy.bind(response));
 });
 
-describe("a cluster that tools watch", { skip: interopSkipped }, () => {
+describe("a cluster with monitoring tools", { skip: interopSkipped }, () => {
   before(async () => {
     const [port = 0] = await freePorts(1);
     await once(collector.listen(port, "127.0.0.1"), "listening");
@@ -56,10 +56,10 @@ describe("a cluster that tools watch", { skip: interopSkipped }, () => {
   });
 
   test("each tuple is one trace over both workers, with its outcome", tracesTuples);
-  test("a call of a function is linked to its caller", linksCalls);
+  test("the trace of a DRPC call is linked to its caller", linksCalls);
   test("Prometheus has Storm's names and labels", hasStormsNames);
-  test("every query of the dashboards finds numbers, by Storm's names and by ours", fillsDashboards);
-  test("plot draws the curves, with the kill", plots);
+  test("every dashboard query returns data, with Storm's metric names and with ours", fillsDashboards);
+  test("plot draws the metric curves, and marks the kill", plots);
 });
 
 function spansOf(bodies: readonly string[]): Span[] {

@@ -20,7 +20,7 @@ const strikes = [
   ["recorded_split.rb", "recorded_pystorm.Split"],
 ];
 
-describe("other people's components on a cluster", { skip: interopSkipped }, () => {
+describe("third-party multilang components on a cluster", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   let streamparse = "";
   before(async () => {
@@ -54,7 +54,7 @@ describe("other people's components on a cluster", { skip: interopSkipped }, () 
     await lab.run(["kill", "recorded-words", "-w", "0"]);
   });
 
-  test("streamparse submits its word count by itself", async () => {
+  test("streamparse submits its word count with its own sparse command", async () => {
     const project = lab.directory.join("wordcount");
     const env = { LEIN_ROOT: "1", PYTHONWARNINGS: "ignore" };
     const sparse = async (cwd: string, ...args: string[]): Promise<string> => {

@@ -146,7 +146,7 @@ function sumOf(numbers: readonly number[]): number {
   return numbers.reduce((a, b) => a + b, 0);
 }
 
-describe("a word count whose every component is another program", { skip: interopSkipped, concurrency: true }, () => {
+describe("a word count made only of multilang components", { skip: interopSkipped, concurrency: true }, () => {
   let directory: TemporaryDirectory;
   let streamparse = "";
   before(async () => {
@@ -164,10 +164,11 @@ describe("a word count whose every component is another program", { skip: intero
   });
   after(() => directory[Symbol.asyncDispose]());
 
-  test("Storm's storm.py", () => countsIn("python", (role) => ["python3", `${role}.py`]));
-  test("Storm's storm.rb", () => countsIn("ruby", (role) => ["ruby", `${role}.rb`]));
-  test("Storm's storm.js", () => countsIn("javascript", (role) => [process.execPath, `${role}.js`]));
-  test("pystorm, as streamparse runs it, in MessagePack", () => {
+  test("counts correctly with Storm's storm.py", () => countsIn("python", (role) => ["python3", `${role}.py`]));
+  test("counts correctly with Storm's storm.rb", () => countsIn("ruby", (role) => ["ruby", `${role}.rb`]));
+  test("counts correctly with Storm's storm.js", () =>
+    countsIn("javascript", (role) => [process.execPath, `${role}.js`]));
+  test("counts correctly with pystorm, as streamparse runs it, over MessagePack", () => {
     const run = join(streamparse, "streamparse_run");
     return countsIn(
       "pystorm",

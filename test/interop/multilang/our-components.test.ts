@@ -94,7 +94,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     assert.deepEqual(left, [], "components outlive it");
   }
 
-  test("our spouts and bolts run, by the storm-lab that came along", async (context) => {
+  test("our spouts and bolts run through the storm-lab executable that was uploaded with the topology", async (context) => {
     const records = cluster.directory.join("records");
     const text = ["--folder", records, "--sentences", `${sentences}`, "--rate", `${perSecond}`];
     const { stdout } = await cluster.run(["submit", "--no-wait", wordCount, ...text]);
@@ -108,7 +108,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     await kill("recorded-word-count");
   });
 
-  test("the ui daemon shows it by Storm's REST API and events; commands and actions change it", async () => {
+  test("the ui daemon serves a topology's REST API and events, and commands and UI actions work on it", async () => {
     const [port = 0, logviewerPort = 0] = await freePorts(2);
     const ports = ["--conf", `ui.port=${port}`, "--conf", `logviewer.port=${logviewerPort}`];
     const config = join(cluster.home, "conf", "storm.yaml");
@@ -141,7 +141,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     await happening("worker-ended");
   });
 
-  test("DRPC functions answer that count by where their tuples went: those of the lab", async (context) => {
+  test("the lab's DRPC topologies, which depend on coordinated bolts, return the right results", async (context) => {
     await using drpc = startDRPCProcess(cluster.directory, [...drpcPorts, "drpc.http.port=0"]);
     await drpc.ports;
     const place = ["--conf", 'drpc.servers=["127.0.0.1"]', ...drpcPorts.flatMap((port) => ["--conf", port])];
@@ -163,7 +163,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     await kill("reach-drpc");
   });
 
-  test("each feature works that docs/engines.md does not deny, and storm-lab is not sent again", async () => {
+  test("every feature that docs/engines.md lists as supported works, and storm-lab is not uploaded again", async () => {
     const folder = cluster.directory.join("features");
     await using drpc = startDRPCProcess(cluster.directory, freeDRPCPorts);
     const { port, invocationsPort } = await drpc.ports;
@@ -203,7 +203,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     await kill("features");
   });
 
-  test("what it lacks is refused at the submit", async () => {
+  test("an unsupported feature is refused at submit with SL-ENGINE-LACKS", async () => {
     const words = ["submit", allFeatures, "--lacking", "--folder", cluster.directory.join("refused")];
     const { stderr } = await cluster.run(words, 10);
     assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" does with "doer": a grouping of one's own/);

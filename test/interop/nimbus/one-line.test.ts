@@ -16,7 +16,7 @@ import { interopSkipped } from "../interop.ts";
 
 const host = "127.0.0.1";
 
-test("Apache Storm's nimbus copies our topology's code, and leads it when ours dies", {
+test("Apache Storm's nimbus copies our topology's code, and becomes leader when our nimbus dies", {
   skip: interopSkipped,
 }, async () => {
   await using folder = await temporaryDirectory();

@@ -7,7 +7,7 @@ import { captureSchedules, schedulesFixture } from "../../../scripts/interop/sto
 import { assignmentsOf, byComponents, type StormCase } from "../../unit/schedule/storm-cases.ts";
 import { interopSkipped } from "../interop.ts";
 
-test("Apache Storm makes the same schedules again", { skip: interopSkipped }, async () => {
+test("Apache Storm still produces the schedules recorded in the fixture", { skip: interopSkipped }, async () => {
   const [now, recorded] = [await captureSchedules(), readFileSync(schedulesFixture, "utf8")];
   if (Number(/ (\d+)/.exec(execFileSync("java", ["--version"]).toString())?.[1]) < 19)
     assert.ok(now === recorded, "storm-schedules.json differs");

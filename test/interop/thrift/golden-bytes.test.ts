@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { captureGoldenFiles, goldenFolder } from "../../../scripts/interop/storm-thrift-bytes.ts";
 import { interopSkipped } from "../interop.ts";
 
-test("Apache Storm writes the fixtures again", { skip: interopSkipped }, async () => {
+test("Apache Storm still produces the Thrift bytes recorded in the fixtures", { skip: interopSkipped }, async () => {
   const files = await captureGoldenFiles();
   assert.deepEqual([...files.keys()].sort(), ["messages.json", "structs.json"]);
   for (const [name, text] of files)

@@ -8,7 +8,7 @@ import { interopSkipped } from "../interop.ts";
 
 const seconds = Number(process.env.STORM_LAB_TRIDENT_KILL_SECONDS ?? 15);
 
-test("every word counts once, though the database dies, too", {
+test("Trident counts every word exactly once while Redis and the cluster's processes are killed", {
   skip: interopSkipped,
   timeout: seconds * 2000 + timeouts.job,
 }, async (context) => {

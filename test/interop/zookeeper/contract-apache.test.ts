@@ -17,7 +17,7 @@ import { watchRules } from "../../contract/zookeeper/watch-rules.ts";
 import { eventZxidRule, wireRules } from "../../contract/zookeeper/wire-rules.ts";
 import { interopSkipped } from "../interop.ts";
 
-if (interopSkipped) test("Apache ZooKeeper keeps the contract", { skip: interopSkipped });
+if (interopSkipped) test("Apache ZooKeeper passes the contract tests", { skip: interopSkipped });
 else await describeAll();
 
 async function describeAll(): Promise<void> {

@@ -111,7 +111,9 @@ test("a data folder of ours opens in Apache ZooKeeper, and back", { skip: intero
 test("a data folder of Apache ZooKeeper opens in ours, and back", { skip: interopSkipped }, () =>
   move(apache, ours, ["snapshot.compression.method=snappy"]),
 );
-test("the same with many snapshots", { skip: interopSkipped }, async () => {
+test("a data folder with many snapshots opens in both Apache ZooKeeper and ours, in both directions", {
+  skip: interopSkipped,
+}, async () => {
   await move(ours, apache, ["snapCount=40"]);
   await move(apache, ours, ["snapCount=40", "snapshot.compression.method=gz"]);
 });

@@ -236,7 +236,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
       if (ourId === 3) assert.ok(ourLeaderships > 0, "ours led at least once");
     });
 
-    it(`starts again as a whole, and fills an emptied member, with ours as server ${ourId}`, {
+    it(`survives a full restart, and resyncs a wiped member, with ours as server ${ourId}`, {
       timeout: timeouts.job,
     }, async () => {
       await using ensemble = await prepare(ourId);
@@ -262,7 +262,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
 
   // Server 3 leads at first. So an Apache leader first makes storm-lab's server truncate its log, then the other way round.
   for (const ourId of [3, 2]) {
-    it(`cuts what the lost leader alone had, with ours as server ${ourId}`, {
+    it(`converges after losing a leader that had uncommitted transactions, with ours as server ${ourId}`, {
       timeout: timeouts.job,
     }, async (context) => {
       await using ensemble = await prepare(ourId);

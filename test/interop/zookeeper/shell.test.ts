@@ -122,7 +122,7 @@ function events(transcript: string): string[] {
   );
 }
 
-test("zkCli does its work and prints the same on ours as on Apache's", { skip: interopSkipped }, async () => {
+test("zkCli prints the same output against our server as against Apache's", { skip: interopSkipped }, async () => {
   const apache = await startApacheZooKeeper({ tickTimeMs });
   const ours = await startOurs(1);
   try {

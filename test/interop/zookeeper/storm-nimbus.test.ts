@@ -50,7 +50,9 @@ async function answersOurCalls(port: number): Promise<void> {
   await client.close();
 }
 
-test("Apache Storm's nimbus leads, survives ours, and is succeeded", { skip: interopSkipped }, async () => {
+test("Apache Storm's nimbus stays leader when our ensemble loses its leader, and fails over when killed", {
+  skip: interopSkipped,
+}, async () => {
   await using directory = await temporaryDirectory();
   const port = await freePort();
   const clientPorts = hosts.map(() => port);

@@ -24,7 +24,7 @@ function writer(address: string, promised: number[]): (runtime: Runtime) => Prom
 
 for (const address of ["sqlite:/data/state.db", "redis://db/0"]) {
   describe(`${address} in a simulated world`, () => {
-    it("has all or nothing of a write in which its process dies, at whichever call", async () => {
+    it("applies a write atomically, at whichever call the writing process dies", async () => {
       let cutShort = 0;
       for (const seed of seeds({ smoke: 8 })) {
         for (let operation = 1; operation <= 40; operation++) {
@@ -43,7 +43,7 @@ for (const address of ["sqlite:/data/state.db", "redis://db/0"]) {
       assert.ok(cutShort > 0, "some writes were done whose process never heard of it");
     });
 
-    it("has what it promised when the power of every host fails", async () => {
+    it("keeps every acknowledged write when every host loses power", async () => {
       for (const seed of seeds({ smoke: 20 })) {
         const world = new SimulatedWorld({ seed });
         world.start({ host: "db", program: redisServer });
@@ -61,7 +61,7 @@ for (const address of ["sqlite:/data/state.db", "redis://db/0"]) {
 }
 
 describe("a simulated Redis that is killed", () => {
-  it("is waited for, and has what it had", async () => {
+  it("is waited for until it restarts, and keeps its data", async () => {
     for (const seed of seeds({ smoke: 10 })) {
       const world = new SimulatedWorld({ seed });
       const server = world.start({ host: "db", program: redisServer });
@@ -77,7 +77,7 @@ describe("a simulated Redis that is killed", () => {
     }
   });
 
-  it("is not waited for for ever", async () => {
+  it("fails the client with SL-DATABASE-AWAY after ten seconds", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { runtime } = world.start({ host: "a" });
     const startedMs = world.nowMs;
@@ -87,7 +87,7 @@ describe("a simulated Redis that is killed", () => {
     assert.ok(waitedMs >= 10_000 && waitedMs < 12_000, `${waitedMs} ms`);
   });
 
-  it("may have done a write that it did not answer", async () => {
+  it("may have applied a write that it did not acknowledge", async () => {
     const outcomes = new Set<number>();
     for (let operation = 10; operation <= 40; operation++) {
       const world = new SimulatedWorld({ seed: operation, uncaught: "end the process" });

@@ -47,7 +47,7 @@ async function play(seed: number, disturb?: () => Promise<void>) {
 }
 
 describe("one seed", () => {
-  it("gives one history, whatever the real machine does meanwhile", async () => {
+  it("gives the same history, whatever the real event loop does meanwhile", async () => {
     const first = await play(11);
     const again = await play(11, () => new Promise((resolve) => setImmediate(resolve)));
     assert.ok(first.events > 500, `${first.events} events`);
@@ -56,7 +56,7 @@ describe("one seed", () => {
     assert.equal(again.events, first.events);
   });
 
-  it("gives a history of its own", async () => {
+  it("gives a different history than other seeds", async () => {
     const hashes = new Set<string>();
     for (let seed = 1; seed <= 5; seed++) hashes.add((await play(seed)).hash);
     assert.equal(hashes.size, 5);

@@ -19,8 +19,8 @@ async function textAt(runtime: Runtime, path: string): Promise<string | null> {
   return (await runtime.fs.stat(path)) === null ? null : textOf(await runtime.fs.readFile(path));
 }
 
-describe("power off", () => {
-  it("keeps what was synced with its name, in every seed", async () => {
+describe("a simulated power failure", () => {
+  it("keeps data whose file and folder were synced, for every seed", async () => {
     for (let seed = 1; seed <= 30; seed++) {
       const world = new SimulatedWorld({ seed });
       await run(world, "a", async ({ fs }) => {
@@ -38,7 +38,7 @@ describe("power off", () => {
     }
   });
 
-  it("loses or keeps a name that was not synced, although the file was", async () => {
+  it("may lose a synced file whose folder was not synced", async () => {
     const fates = new Map<string, number>();
     for (let seed = 1; seed <= 40; seed++) {
       const world = new SimulatedWorld({ seed });
@@ -54,7 +54,7 @@ describe("power off", () => {
     assert.deepEqual([...fates.keys()].sort(), ["null", "synced"]);
   });
 
-  it("does not bring back a name that was moved away durably", async () => {
+  it("does not restore a file's old path after a synced rename", async () => {
     for (let seed = 1; seed <= 30; seed++) {
       const world = new SimulatedWorld({ seed });
       await run(world, "a", async ({ fs }) => {
@@ -70,7 +70,7 @@ describe("power off", () => {
     }
   });
 
-  it("loses nothing of a process that was only killed", async () => {
+  it("is not implied by a kill: unsynced data of a killed process survives", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const writer = world.start({ host: "a" });
     const written = writer.runtime.fs.writeFile("/file", bytesOf("in the page cache"));
@@ -79,7 +79,7 @@ describe("power off", () => {
     assert.equal(await run(world, "a", (runtime) => textAt(runtime, "/file")), "in the page cache");
   });
 
-  it("leaves of a rename without syncs an old, a new, or a damaged file", async () => {
+  it("leaves the old, the new or a damaged file after a rename without syncs", async () => {
     const left = new Set<string | null>();
     for (let seed = 1; seed <= 60; seed++) {
       const world = new SimulatedWorld({ seed });
@@ -96,7 +96,7 @@ describe("power off", () => {
   });
 });
 
-describe("replaceFile", () => {
+describe("atomic file replacement", () => {
   it("leaves the old file or the new one, wherever the power fails", async () => {
     const left = new Map<string | null, number>();
     for (let count = 1; count <= 8; count++) {
@@ -130,7 +130,7 @@ describe("replaceFile", () => {
 });
 
 describe("a disk", () => {
-  it("that is full refuses writes, and takes them when there is room again", async () => {
+  it("that is full fails writes with ENOSPC, and accepts them once there is space again", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { disk: { capacityBytes: 8192 } } });
     await run(world, "a", async ({ fs }) => {
       await fs.writeFile("/small", new Uint8Array(4000));
@@ -146,7 +146,7 @@ describe("a disk", () => {
     assert.ok(world.nowMs - beganMs >= 500);
   });
 
-  it("can fail to read", async () => {
+  it("can fail a read with EIO", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { disk: { readError: 1 } } });
     await run(world, "a", async ({ fs }) => {
       await fs.writeFile("/file", new Uint8Array(10));
@@ -154,7 +154,7 @@ describe("a disk", () => {
     });
   });
 
-  it("takes part of a write of a process that dies while it writes", async () => {
+  it("may keep part of a write when the process dies during it", async () => {
     const lengths = new Set<number>();
     const writer: Program = async ({ fs }) => {
       await fs.writeFile("/file", new Uint8Array(1000).fill(1));

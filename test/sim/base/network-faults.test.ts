@@ -61,7 +61,7 @@ async function conversation(client: Runtime, server: Runtime, port: number) {
 }
 
 describe("a partition", () => {
-  it("holds what either side says, and lets it go on when it is over, in order", async () => {
+  it("holds data in both directions, and delivers it in order after healing", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const { client, server } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
@@ -79,7 +79,7 @@ describe("a partition", () => {
     });
   });
 
-  it("answers no connection, in time", async () => {
+  it("makes a connect fail with ETIMEDOUT at its timeout", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const { net, clock } = machine.process("node2");
@@ -91,7 +91,7 @@ describe("a partition", () => {
     });
   });
 
-  it("hides the end of the other side", async () => {
+  it("hides the peer's close until it heals", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const { client, server } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
@@ -104,7 +104,7 @@ describe("a partition", () => {
     });
   });
 
-  it("leaves this side free to give the connection up", async () => {
+  it("still lets the local side destroy its socket", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const { client } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
@@ -115,7 +115,7 @@ describe("a partition", () => {
     });
   });
 
-  it("is felt by a writer that writes on", async () => {
+  it("causes backpressure for a writer that keeps writing", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const { client, server } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
@@ -130,7 +130,7 @@ describe("a partition", () => {
     });
   });
 
-  it("is between the nodes that it names, and no others", async () => {
+  it("affects only the nodes that it names", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       await machine.setFaults([partition]);
@@ -143,7 +143,7 @@ describe("a partition", () => {
     });
   });
 
-  it("holds frames of a link, and delivers each once when it is over", async () => {
+  it("holds the frames of a link, and delivers each once after healing", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const frames: string[] = [];
@@ -173,7 +173,7 @@ describe("a partition", () => {
 });
 
 describe("a delay", () => {
-  it("makes each way so much longer, and keeps the order", async () => {
+  it("adds its latency in each direction, and keeps the order", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const node2 = machine.process("node2");
@@ -192,7 +192,7 @@ describe("a delay", () => {
     });
   });
 
-  it("does not make a link narrow", async () => {
+  it("does not limit a link's throughput", async () => {
     const machine = new Machine();
     await machine.run(async () => {
       const node2 = machine.process("node2");

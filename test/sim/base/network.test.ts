@@ -22,7 +22,7 @@ describe("a partition", () => {
     assert.deepEqual([...outcomes].sort(), ["ECONNRESET", "delivered"]);
   });
 
-  it("lets connects time out, and ends what is not acknowledged for too long", async () => {
+  it("makes connects time out, and closes a connection whose data stays unacknowledged", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { network: { unacknowledgedMs: 20_000 } } });
     await startEcho(world, "a");
     const { line, client } = await dial(world, "b", "a");
@@ -36,7 +36,7 @@ describe("a partition", () => {
     assert.equal(line.error?.code, "ETIMEDOUT");
   });
 
-  it("lets a connect through that is repeated after healing", async () => {
+  it("lets a pending connect succeed after healing", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     await startEcho(world, "a");
     world.partition(["a"], ["b"]);
@@ -88,8 +88,8 @@ describe("a partition", () => {
   });
 });
 
-describe("power off", () => {
-  it("says nothing to the peers; after power on the old connection is reset by its first segment", async () => {
+describe("a simulated power failure", () => {
+  it("is not signalled to peers; after power on, an old connection is reset by its first segment", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { network: { lostByPartition: 0 } } });
     await startEcho(world, "a");
     const { line } = await dial(world, "b", "a");
@@ -112,7 +112,7 @@ describe("power off", () => {
     );
   });
 
-  it("is noticed by a link that was full before, and the link reaches the next process", async () => {
+  it("is detected by a link that was full, which then reconnects to the next process", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { links: { highWaterMark: 4 } } });
     const address = `tcp://a:${port}`;
     let received = 0;
@@ -152,7 +152,7 @@ describe("a lossy network", () => {
 });
 
 describe("a stream", () => {
-  it("arrives in other pieces than it was written in", async () => {
+  it("may arrive in different chunks than it was written in", async () => {
     const pieces = new Set<string>();
     for (let seed = 1; seed <= 10; seed++) {
       const world = new SimulatedWorld({ seed });
@@ -166,7 +166,7 @@ describe("a stream", () => {
     assert.ok(pieces.has("merged"), [...pieces].join());
   });
 
-  it("is felt by the writer when nobody reads", async () => {
+  it("causes backpressure for the writer when the peer does not read", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const server = await startEcho(world, "a");
     const { line } = await dial(world, "b", "a");
@@ -186,7 +186,7 @@ describe("links", () => {
   const address = "tcp://a:9000";
   const bound = "tcp://*:9000";
 
-  it("lose what was in flight when the puller is killed, keep the rest, and come back", async () => {
+  it("lose only the frames in flight when the puller is killed, and reconnect", async () => {
     let lost = 0;
     for (let seed = 1; seed <= 20; seed++) {
       const world = new SimulatedWorld({ seed });
@@ -222,7 +222,7 @@ describe("links", () => {
     assert.ok(lost > 0, "a kill in the middle has to cost frames in flight");
   });
 
-  it("stall in a partition and go on, in order", async () => {
+  it("stall in a partition, and resume in order after healing", async () => {
     const inFlight = 10;
     const outcomes = new Set<number>();
     for (let seed = 1; seed <= 20; seed++) {
@@ -256,7 +256,7 @@ describe("links", () => {
     assert.deepEqual([...outcomes].sort(), [0, inFlight]);
   });
 
-  it("hold at most their marks when the puller is stopped", async () => {
+  it("buffer no more than their high-water marks when the puller is paused", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { links: { highWaterMark: 10 } } });
     const puller = world.start({ host: "a" });
     await world.finish(

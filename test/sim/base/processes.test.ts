@@ -25,7 +25,7 @@ describe("the death of a simulated process", () => {
     assert.deepEqual(await victim.exited, victim.status);
   });
 
-  it("stops it at any call it makes, whose effect is then not to be seen", async () => {
+  it("can happen at any runtime call, which then has no effect", async () => {
     const names = ["one", "two", "three"];
     const left: number[] = [];
     for (let count = 1; count <= 4; count++) {
@@ -69,7 +69,7 @@ describe("the death of a simulated process", () => {
     await world.until(() => line.received === "hello", { what: "echo" });
   });
 
-  it("follows from the end of its main, an error in it, or an error in a callback", async () => {
+  it("happens when its main returns or rejects, or when a callback throws", async () => {
     const world = new SimulatedWorld({ seed: 1, uncaught: "end the process" });
     const fine = world.start({ host: "a", program: async () => 4 });
     const rejects = world.start({ host: "a", program: () => Promise.reject(new Error("in main")) });
@@ -88,13 +88,13 @@ describe("the death of a simulated process", () => {
     assert.deepEqual(throws.status, { code: 1, signal: null });
   });
 
-  it("fails the run when nobody expected it", async () => {
+  it("fails the simulation with SL-SIM-UNCAUGHT when an unexpected error caused it", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     world.start({ host: "a", name: "faulty", program: () => Promise.reject(new Error("planted")) });
     await assert.rejects(world.run({ untilMs: 10 }), { code: "SL-SIM-UNCAUGHT", message: /faulty.*planted/ });
   });
 
-  it("takes children that are not detached", async () => {
+  it("also ends its children, except detached ones", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     world.registerProgram("child", () => new Promise(() => {}));
     const parent = world.start({
@@ -117,7 +117,7 @@ describe("the death of a simulated process", () => {
 });
 
 describe("a stopped process", () => {
-  it("does nothing while time goes on, then everything late and in order", async () => {
+  it("runs no timers while it is stopped, then runs them late and in order", async () => {
     const world = new SimulatedWorld({ seed: 2 });
     const calls: string[] = [];
     const stopped = world.start({
@@ -140,7 +140,7 @@ describe("a stopped process", () => {
     assert.deepEqual(calls.slice(4), ["tick", "tick"]);
   });
 
-  it("keeps its connections, which its kernel goes on serving", async () => {
+  it("keeps its connections and accepts new ones, and responds after it resumes", async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const server = await startEcho(world, "a");
     const { line } = await dial(world, "b", "a");
@@ -167,7 +167,7 @@ describe("a stopped process", () => {
 });
 
 describe("virtual time", () => {
-  it("passes in a loop that only watches the clock, and in one that only says soon", async () => {
+  it("advances in a loop that only reads the clock, and in one that only calls soon()", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const busy = world.start({
       host: "a",
@@ -183,7 +183,7 @@ describe("virtual time", () => {
     assert.ok(world.nowMs >= 2 && world.nowMs < 3, `${world.nowMs}`);
   });
 
-  it("delays the others' turns by nothing, the process's own by what it costs", async () => {
+  it("delays only a busy process's own timers, not those of other processes", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const late: Record<string, number> = {};
     const program = async (runtime: Runtime, args: readonly string[]) => {
@@ -201,14 +201,14 @@ describe("virtual time", () => {
     assert.ok(late.idle! >= 0.9 && late.idle! < 1.5, `${late.idle}`);
   });
 
-  it("names what it waited for in vain", async () => {
+  it("names the awaited condition and the seed when a deadline passes", async () => {
     const world = new SimulatedWorld({ seed: 9 });
     const never = world.until(() => false, { what: "the end of the world", deadlineMs: 500 });
     await assert.rejects(never, { code: "SL-SIM-DEADLINE", message: /500\.000 ms.*the end of the world.*seed 9/ });
     assert.equal(world.nowMs, 500);
   });
 
-  it("is skewed on the wall clock alone", async () => {
+  it("applies clock skew to the wall clock only, not to the monotonic clock", async () => {
     const world = new SimulatedWorld({ seed: 1, startMs: 1_000_000 });
     const { runtime } = world.start({ host: "a" });
     const beganMs = runtime.clock.monotonicMs();
@@ -219,7 +219,7 @@ describe("virtual time", () => {
     assert.ok(passedMs >= 100 && passedMs < 101, `${passedMs}`);
   });
 
-  it("stops a loop that lets none pass", async () => {
+  it("fails with SL-SIM-RUNAWAY on a loop in which no time passes", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { cpu: { turnUs: { min: 0, max: 0 }, callUs: 0 } } });
     world.start({
       host: "a",

@@ -92,7 +92,7 @@ function disturb(world: SimulatedWorld, random: SeededRandom, writer: number): v
 }
 
 describe("a stream under faults", () => {
-  it("is a prefix of what was written, all of it when it ends in order", async () => {
+  it("delivers a prefix of what was written, and all of it when it closes gracefully", async () => {
     const outcomes = { complete: 0, cut: 0 };
     for (const seed of seeds({ smoke: 60 })) {
       try {

@@ -37,7 +37,7 @@ function disturb(world: SimulatedWorld, hosts: readonly string[], startAgain: (h
   world.at(faultsMs, () => world.heal());
 }
 
-test("the board ends equal to what 60 students did, whatever died or was cut off meanwhile", async (t) => {
+test("the class board matches the progress of 60 students after crashes and partitions", async (t) => {
   for (const seed of seeds({ smoke: 2 })) {
     t.diagnostic(`seed ${seed}`);
     const world = new SimulatedWorld({ seed, logLevel: "error" });

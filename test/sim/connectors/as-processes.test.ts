@@ -57,7 +57,7 @@ describe("SqliteInsertBolt as a process of its own", () => {
 });
 
 describe("FileSpout as a process of its own", () => {
-  it("reads all there is, and what comes", async () => {
+  it("reads the existing lines, and lines that are added later", async () => {
     const lines: string[] = [];
     const stage = new WorkerStage({ seed: 1, conf: {} }, () => {
       const builder = new TopologyBuilder();
@@ -79,7 +79,7 @@ describe("FileSpout as a process of its own", () => {
 });
 
 describe("KafkaSpout as a process of its own", () => {
-  it("goes on where it was when it was killed", async () => {
+  it("resumes from its committed offsets after it is killed", async () => {
     const offsets = Array.from({ length: 500 }, (_, index) => index);
     const topic = new Topic(records(offsets, "a"), records(offsets, "b"));
     const values: string[] = [];

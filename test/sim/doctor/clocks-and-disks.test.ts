@@ -52,7 +52,7 @@ describe("the doctor in a simulated world", () => {
     );
   });
 
-  it("finds a disk that takes long to keep what ZooKeeper writes", async () => {
+  it("finds a disk that is slow to fsync ZooKeeper's writes", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const { runtime } = world.start({ host: "zk1" });
     const { readZooConfig, startServer } = await loadZooKeeperServer();

@@ -19,7 +19,7 @@ async function sightOf(seed: number, kind: ServerKind): Promise<Sight> {
   });
 }
 
-it("each call ends once, rightly and in time, whoever dies", async (context) => {
+it("each DRPC call completes once, correctly and in time, while processes are killed", async (context) => {
   const all = { answered: 0, failed: 0, again: 0, withdrawn: 0, timedOut: 0 };
   for (const seed of seeds({ smoke })) {
     const { faults, ...counts } = await sightOf(seed, "whole");
@@ -30,7 +30,7 @@ it("each call ends once, rightly and in time, whoever dies", async (context) => 
   assertEvery(Object.values(all), (count) => count > 0, JSON.stringify(all));
 });
 
-describe("a server with a bug is found out:", () => {
+describe("the simulation detects a planted bug in the DRPC server:", () => {
   for (const kind of Object.keys(serverKinds) as ServerKind[]) {
     if (kind === "whole") continue;
     it(kind, { skip: process.env.STORM_LAB_SEED !== undefined }, async () => {

@@ -73,7 +73,7 @@ async function attack(runtime: Runtime, random: SeededRandom): Promise<void> {
   }
 }
 
-it("hostile bytes on any port disturb nobody else", async () => {
+it("hostile bytes on any DRPC port do not affect other clients' calls", async () => {
   for (const seed of seeds({ smoke: 20 })) {
     const world = new SimulatedWorld({ seed, logLevel: "error" });
     const { runtime: server } = world.start({ host: "server" });

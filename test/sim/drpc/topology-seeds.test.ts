@@ -21,7 +21,7 @@ async function sightOf(seed: number, options?: { kills: boolean }): Promise<Topo
   });
 }
 
-it("each call ends once, rightly and in time, whatever is killed", async (context) => {
+it("each call to a DRPC topology completes once, correctly and in time, while processes are killed", async (context) => {
   const all = { answered: 0, failed: 0, kills: 0 };
   for (const seed of seeds({ smoke })) {
     const { faults, ...counts } = await sightOf(seed);
@@ -88,7 +88,7 @@ const plantedBugs: Readonly<Record<string, () => () => void>> = {
   },
 };
 
-describe("a topology with a bug is found out:", () => {
+describe("the simulation detects a planted bug in a DRPC topology:", () => {
   for (const [name, plant] of Object.entries(plantedBugs)) {
     it(name, { skip: process.env.STORM_LAB_SEED !== undefined }, async (context) => {
       context.after(plant());

@@ -54,7 +54,7 @@ function stage(kind: "ours" | "stock", seed = 1) {
 }
 
 for (const kind of ["ours", "stock"] as const) {
-  describe(`a DRPC topology before ${kind === "ours" ? "our server" : "one that knows Storm's calls alone"}`, () => {
+  describe(`a DRPC topology served by ${kind === "ours" ? "our server" : "one that knows Storm's calls alone"}`, () => {
     it("answers the calls of several servers", async () => {
       const { topology, clientOf, all, asked } = stage(kind);
       topology(() => uniqueWords().createRemoteTopology());
@@ -70,7 +70,7 @@ for (const kind of ["ours", "stock"] as const) {
       assert.equal(asked() > 0, kind === "stock", `it was asked ${asked()} times`);
     });
 
-    it("tells failures, and that a result is too long for a message", async () => {
+    it("reports a failed request, and a result that exceeds drpc.max_buffer_size", async () => {
       const { world, topology, clientOf } = stage(kind);
       topology(() => exclamation().createRemoteTopology());
       const client = clientOf("one");
@@ -85,7 +85,7 @@ for (const kind of ["ours", "stock"] as const) {
       assert.equal(await finish(client.execute("exclamation", fitting)), `${fitting}!`);
     });
 
-    it("finds a server again that was killed", async () => {
+    it("reconnects to a server that was killed and restarted", async () => {
       const { world, servers, topology, clientOf, all } = stage(kind);
       topology(() => exclamation().createRemoteTopology());
       assert.deepEqual(await all([clientOf("one").execute("exclamation", "a")]), ["a!"]);
@@ -97,7 +97,7 @@ for (const kind of ["ours", "stock"] as const) {
 }
 
 describe("calls that were pushed to a worker that is killed", () => {
-  it("are answered by another one", async () => {
+  it("are answered by another worker", async () => {
     const { world, topology, clientOf, all } = stage("ours");
     const silent = topology(() => exclamation().createRemoteTopology(), "first");
     const client = clientOf("one");

@@ -9,7 +9,7 @@ import { runSeed } from "./run-seed.ts";
 const smoke = { smoke: 200 };
 
 describe("a word count whose workers are killed", () => {
-  it("acks every sentence that was fully processed, fails and replays the rest, forgets none", async () => {
+  it("acks every fully processed sentence, fails and replays the rest, and loses none", async () => {
     let [runs, deaths, replays] = [0, 0, 0];
     for (const seed of seeds(smoke)) {
       runs++;
@@ -30,12 +30,12 @@ describe("a word count whose workers are killed", () => {
     }
   });
 
-  it("is the same to the byte for the same seed", async () => {
+  it("gives identical results for the same seed", async () => {
     for (const seed of [4, 5]) assert.deepEqual(await runSeed(seed), await runSeed(seed));
   });
 
   for (const { name, faults, plant } of plantedBugs) {
-    it(`is found out when it has ${name}`, async (t) => {
+    it(`fails the simulation's checks when it has ${name}`, async (t) => {
       const remove = plant();
       t.after(remove);
       const found: number[] = [];

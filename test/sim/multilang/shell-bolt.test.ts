@@ -97,7 +97,7 @@ describe("a bolt that is a process", () => {
     await stage.until(() => record.emits.length > held, "more sentences, once it reads again");
   });
 
-  it("gives thousands of tuples to a process that acks none before it has them all", async () => {
+  it("sends thousands of tuples to a process that acks none before it has them all", async () => {
     const free = { "topology.max.spout.pending": null };
     const splitting = new Splitting(1, () => ["gathers", 5000], free, many);
     assert.deepEqual(await splitting.run(), []);
@@ -113,7 +113,7 @@ describe("a bolt that is a process", () => {
     ["says no pid", "SL-MULTILANG-HANDSHAKE"],
   ];
   for (const [trouble, code] of troubles) {
-    it(`takes the worker with it when it ${trouble}; what it had is replayed`, async () => {
+    it(`halts the worker when it ${trouble}, and its pending tuples are replayed`, async () => {
       for (const seed of seeds({ smoke: 5 })) {
         let lives = 0;
         const splitting = new Splitting(seed, () => [lives++ === 0 ? trouble : "none", 1 + ((seed * 7) % 60)]);

@@ -74,7 +74,7 @@ describe("a spout that is a process", () => {
     ["slow, and answers next alone", 4000, ["activate", "ack"]],
   ];
   for (const [what, nextMs, mute] of cases) {
-    it(`has one next at a time, and every ack: ${what}`, async () => {
+    it(`gets one next command at a time, and every ack: ${what}`, async () => {
       const told: Told = { acks: [], nexts: 0, mostAtOnce: 0 };
       const stage = new WorkerStage({ conf: { "supervisor.worker.timeout.secs": 30 } }, () => {
         const builder = new TopologyBuilder();

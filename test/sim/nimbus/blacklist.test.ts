@@ -5,7 +5,7 @@ import { wordCountThrift } from "../../kit/word-count-thrift.ts";
 import { Stage } from "./stage.ts";
 
 describe("a supervisor that was missing in too many rounds", () => {
-  it("gets nothing new for a while, unless there is no other room", async () => {
+  it("is blacklisted, and gets new workers only when no other slot is free", async () => {
     const stage = new Stage(1);
     stage.nimbus("n1", { "blacklist.scheduler.resume.time.secs": 120 });
     const [, s2] = ["s1", "s2"].map((id) => stage.supervisor(id));

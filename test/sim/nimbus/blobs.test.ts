@@ -42,7 +42,7 @@ const create = async (calls: Calls, key: string, content: string) =>
   upload(calls, await calls.beginCreateBlob({ key, meta }), content);
 
 describe("a blob", () => {
-  it("is created, read, replaced and deleted, and is another version then", async () => {
+  it("is created, read, updated to a new version, and deleted", async () => {
     const stage = await leading(1);
     const large = "large ".repeat(100_000);
     await stage.call(async (calls) => {
@@ -70,7 +70,7 @@ describe("a blob", () => {
     assert.deepEqual(await stage.do(stage.state.blobKeys()), []);
   });
 
-  it("is what it was while an upload is not finished, cancelled or lost with nimbus", async () => {
+  it("keeps its old content when an upload is unfinished, cancelled or lost in a nimbus crash", async () => {
     const stage = await leading(2);
     await stage.call(async (calls) => {
       await create(calls, "mine", "old");
@@ -93,7 +93,7 @@ describe("a blob", () => {
     assert.deepEqual(await stage.do(stage.state.blobHolders("mine")), [{ nimbusId: "n1:6627:0", version: 1 }]);
   });
 
-  it("of a topology cannot be deleted while the topology is there", async () => {
+  it("of a topology cannot be deleted while the topology exists", async () => {
     const stage = await leading(3);
     await stage.submit("wc", wordCountThrift());
     const [id = ""] = await stage.do(stage.state.topologies());
@@ -103,7 +103,7 @@ describe("a blob", () => {
     );
   });
 
-  it("is listed with all others, a hundred an answer", async () => {
+  it("listing returns all keys, 100 per response", async () => {
     const stage = await leading(4);
     await stage.call(async (calls) => {
       const keys = Array.from({ length: 230 }, (_, index) => `key-${String(index).padStart(3, "0")}`);
@@ -124,8 +124,8 @@ describe("a blob", () => {
   });
 });
 
-describe("sessions", () => {
-  it("are given up after their time of silence, with all that they hold", async () => {
+describe("upload and download sessions", () => {
+  it("expire after their idle timeout, unless they are used", async () => {
     const stage = await leading(5);
     const [location, session, download_] = await stage.call(async (calls) => {
       await create(calls, "mine", "x");
@@ -150,7 +150,7 @@ describe("sessions", () => {
     assert.equal(await stage.call((calls) => download(calls, "mine")), "y");
   });
 
-  it("are never more than nimbus takes", async () => {
+  it("are limited to 100 open uploads, until those expire", async () => {
     const stage = await leading(6);
     await stage.call(async (calls) => {
       for (let each = 0; each < 100; each++) await calls.beginFileUpload();
@@ -161,8 +161,8 @@ describe("sessions", () => {
   });
 });
 
-describe("another nimbus", () => {
-  it("copies every version, and drops what is gone", async () => {
+describe("a second nimbus", () => {
+  it("copies every version of a blob, and drops deleted blobs", async () => {
     const stage = await leading(7);
     stage.nimbus("n2");
     await stage.call((calls) => create(calls, "mine", "one"));
@@ -185,7 +185,7 @@ describe("another nimbus", () => {
     );
   });
 
-  it("does not lead while it lacks a topology's code, and leads when it can have it", async () => {
+  it("does not lead while it lacks a topology's code, and can lead once it has copied it", async () => {
     const stage = await leading(8);
     const first = stage.nimbuses.get("n1");
     await stage.submit("wc", wordCountThrift());
@@ -212,8 +212,8 @@ describe("another nimbus", () => {
   });
 });
 
-describe("files of blobs", () => {
-  it("are whole or not there, whenever the power fails", async () => {
+describe("blob files", () => {
+  it("hold the complete old or new content after a power failure at any point", async () => {
     for (const seed of seeds({ smoke: 40 })) {
       const random = new SeededRandom(seed);
       const world = new SimulatedWorld({ seed, logLevel: "error" });

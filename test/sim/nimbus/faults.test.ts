@@ -178,7 +178,7 @@ function check(verdict: Verdict, seed: number): void {
 }
 
 describe("one nimbus", () => {
-  it("may be killed at any call that it makes, and goes on when it is started again", async () => {
+  it("recovers on restart after it is killed at any runtime call", async () => {
     for (const seed of seeds({ smoke: 4 })) {
       const verdict = await runSeed(seed, ["n1"], async (stage, random) => {
         const nimbus = stage.nimbuses.get("n1");
@@ -195,7 +195,7 @@ describe("one nimbus", () => {
 });
 
 describe("three nimbuses", () => {
-  it("never lead at once, and lose nothing, whatever dies, sleeps or is cut off", async () => {
+  it("never lead at the same time, and lose nothing, under kills, pauses and partitions", async () => {
     for (const seed of seeds({ smoke: 2 })) check(await runSeed(seed, ["n1", "n2", "n3"], someFault), seed);
   });
 });

@@ -46,9 +46,9 @@ async function running(seed: number) {
   return { stage, nimbus, id, raw: openZooKeeper(stage.client, { servers: stage.zk.servers }) };
 }
 
-describe("a znode that nobody can read", () => {
+describe("a znode with undecodable data", () => {
   for (const [index, { path, isMended, isNameOnly }] of cases.entries()) {
-    it(`stops nothing as ${path}`, async () => {
+    it(`at ${path} does not stop nimbus from scheduling and responding`, async () => {
       const { stage, nimbus, id, raw } = await running(100 + index);
       const at = `/storm/${path.replace("ID", id)}`;
       const parents = at.split("/").slice(2, -1);
@@ -95,7 +95,7 @@ describe("a znode that nobody can read", () => {
     });
   }
 
-  it("leaves a topology where it runs when its own base is lost", async () => {
+  it("in place of a topology's StormBase leaves its assignment unchanged and its slots reserved", async () => {
     const { stage, id, raw } = await running(99);
     const before = await stage.do(stage.state.assignment(id));
     await stage.do(raw.setData(`/storm/storms/${id}`, Buffer.from("hello")));
@@ -108,7 +108,7 @@ describe("a znode that nobody can read", () => {
     assert.ok(others.length > 0 && others.every(([, { node, port }]) => !slots.has(`${node}:${[...port]}`)));
   });
 
-  it("goes with the topology below whose nodes somebody has put it", async () => {
+  it("below a topology's znodes is removed with the topology", async () => {
     const { stage, id, raw } = await running(98);
     for (const name of ["storms", "assignments"]) await stage.do(raw.create(`/storm/${name}/${id}/mine`));
     await stage.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 1 } }));

@@ -19,7 +19,7 @@ async function started(seed: number, supervisors = 2): Promise<Stage> {
 }
 
 describe("a topology", () => {
-  it("is placed at once on the supervisors, and pushed to them", async () => {
+  it("is assigned at once, and the assignment is pushed to the supervisors", async () => {
     const stage = await started(1);
     await stage.submit("wc", wordCount(), { "topology.workers": 2 });
     const beforeMs = stage.world.nowMs;
@@ -48,7 +48,7 @@ describe("a topology", () => {
     assert.equal(summary?.owner, "student");
   });
 
-  it("is killed after its delay, its supervisors are told, and its traces go in the end", async () => {
+  it("is killed after its wait time, its supervisors are notified, and its znodes and blobs are removed", async () => {
     const stage = await started(2);
     await stage.submit("wc", wordCount(), { "topology.workers": 2 });
     const id = (await stage.do(stage.state.topologies()))[0] ?? "";
@@ -109,7 +109,7 @@ describe("a topology", () => {
     assert.equal((await stage.do(stage.state.topologies())).length, 3);
   });
 
-  it("leaves nothing behind, also where another nimbus says late that it has a blob of it", async () => {
+  it("has its blobs cleaned up again when another nimbus registers one after the kill", async () => {
     const stage = await started(6, 1);
     await stage.submit("wc", wordCount());
     const id = (await stage.do(stage.state.topologies()))[0] ?? "";
@@ -122,7 +122,7 @@ describe("a topology", () => {
     await stage.eventually(swept, "it is swept away again", 2 * sweptMs);
   });
 
-  it("is killed and rebalanced also where ZooKeeper's answer to nimbus was lost", async (context) => {
+  it("is killed and rebalanced even when ZooKeeper's response to nimbus is lost", async (context) => {
     const stage = await started(8);
     for (const name of ["wc1", "wc2"]) await stage.submit(name, wordCount(), { "topology.workers": 1 });
     const writes = Object.getPrototypeOf(stage.state.leaderWrites({ barrier: undefined } as never)) as LeaderWrites;
@@ -213,7 +213,7 @@ describe("a topology", () => {
     );
   });
 
-  it("moves away from a slot whose worker is silent, and back to nothing when no slot is left, in words", async () => {
+  it("is reassigned from a slot whose worker stops heartbeats, and its status reports when no slot is left", async () => {
     const stage = await started(5, 1);
     await stage.submit("wc", wordCount(), { "topology.workers": 2 });
     const id = (await stage.do(stage.state.topologies()))[0] ?? "";
@@ -237,7 +237,7 @@ describe("a topology", () => {
 });
 
 describe("a nimbus that does not lead", () => {
-  it("refuses heartbeats: who sent them has to look for the leader", async () => {
+  it("refuses heartbeats with an error that names the leader", async () => {
     const stage = new Stage(7);
     const first = stage.nimbus("n1");
     await stage.until(() => first.leads, "n1 leads");

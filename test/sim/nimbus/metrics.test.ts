@@ -84,7 +84,7 @@ async function counted(seed: number) {
 }
 
 describe("nimbus' metrics", () => {
-  it("tell of the cluster before there is a topology", async () => {
+  it("describe the cluster before any topology is submitted", async () => {
     const { stage } = await cluster(1);
     const told = await scrape(stage);
     assert.equal(sumOf(told, "storm_nimbus_leader"), 1);
@@ -108,7 +108,7 @@ describe("nimbus' metrics", () => {
     );
   });
 
-  it("tell what components counted, by worker, and what they counted since", async () => {
+  it("report component counters by worker, and update them with each heartbeat", async () => {
     const { stage, name, beat, worker } = await counted(3);
     const told = await scrape(stage);
     const count = { topology: name, component: "count", worker };
@@ -130,7 +130,7 @@ describe("nimbus' metrics", () => {
     assert.equal(sumOf(await scrape(stage), "storm_topology_executed_total", count), 8000);
   });
 
-  it("tell of the cluster where a nimbus leads, and not where another does", async () => {
+  it("include cluster and topology metrics only on the leader", async () => {
     const { stage, id } = await counted(4);
     const second = stage.nimbus("n2", conf);
     await stage.eventually(async () => (await stage.state.nimbuses()).length === 2, "the second one is there");
@@ -149,7 +149,7 @@ describe("nimbus' metrics", () => {
     assert.equal(sumOf(await scrape(stage, "n2"), "storm_topology_executed_total"), 4000);
   });
 
-  it("come in time without ZooKeeper, and say so", async () => {
+  it("are served in time without ZooKeeper, and flag the cluster state as unread", async () => {
     const { stage } = await cluster(5);
     for (const host of stage.zk.hosts) stage.zk.kill(host);
     const beganMs = stage.world.nowMs;
@@ -160,7 +160,7 @@ describe("nimbus' metrics", () => {
     assert.equal(told.has("storm_cluster_slots"), false);
   });
 
-  it("are served on the machine itself only, and nowhere unless asked for", async () => {
+  it("are served on loopback only, and only when configured", async () => {
     const { stage } = await cluster(6);
     await assert.rejects(stage.do(scrapeMetrics(stage.client, "n1", port)), /ECONNREFUSED/);
     const other = stage.nimbus("n2");

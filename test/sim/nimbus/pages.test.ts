@@ -87,8 +87,8 @@ async function counted(seed: number) {
   return { stage, id };
 }
 
-describe("pages", () => {
-  it("show every component before anything was heard of it", async () => {
+describe("nimbus's page and settings calls", () => {
+  it("list every component before any heartbeat has arrived", async () => {
     const { stage, id } = await running(1);
     const page = await stage.call((calls) =>
       calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: false }),
@@ -109,7 +109,7 @@ describe("pages", () => {
     assert.equal(page.workers?.length, 1);
   });
 
-  it("add up what the executors of living workers counted", async () => {
+  it("sum the statistics of the executors of live workers", async () => {
     const { stage, id } = await counted(2);
     const page = await stage.call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
     assert.equal(page.topology_stats?.window_to_emitted?.get("86400"), 500);
@@ -127,7 +127,7 @@ describe("pages", () => {
     assert.equal(page.workers?.[0]?.uptime_secs, 50);
   });
 
-  it("show a component, a supervisor, errors and owners alike", async () => {
+  it("return component, supervisor, error and owner summaries", async () => {
     const { stage, id } = await counted(4);
     const component = await stage.call((calls) =>
       calls.getComponentPageInfo({ topology_id: id, component_id: "count", window: "600", is_include_sys: false }),
@@ -178,7 +178,7 @@ describe("pages", () => {
     );
   });
 
-  it("keep log levels, debugging, profiling and credentials, and give them back", async () => {
+  it("store and return log levels, debug options, profiling requests and credentials", async () => {
     const { stage, id } = await running(3);
     const level = { action: "UPDATE" as const, target_log_level: "DEBUG", reset_log_level_timeout_secs: 30 };
     const log = (name: string, action: "UPDATE" | "REMOVE") =>
@@ -244,7 +244,7 @@ describe("pages", () => {
     assert.deepEqual(allowed, [false, true, false]);
   });
 
-  it("tells nobody the secrets of a topology's conf, nor those of its components, and the rest to the digit", async () => {
+  it("mask secrets in topology and component confs, and keep large integers exact", async () => {
     const { stage, id } = await running(6);
     const conf = await stage.call((calls) => calls.getTopologyConf({ id }));
     assert.equal((JSON.parse(conf) as Record<string, unknown>)["database.password"], "*****");

@@ -13,7 +13,7 @@ async function startNimbus(): Promise<Stage> {
 }
 
 describe("nimbus", () => {
-  it("takes one of several submits with the same name that arrive together", async () => {
+  it("accepts exactly one of several concurrent submits with the same name", async () => {
     const stage = await startNimbus();
     const submits = [1, 2, 3].map(() => stage.callFrom((calls) => submit(calls, "wc", wordCountThrift()), "n1"));
     const results = await stage.do(Promise.allSettled(submits));
@@ -21,7 +21,7 @@ describe("nimbus", () => {
     assert.equal((await stage.do(stage.state.topologies())).length, 1);
   });
 
-  it("refuses a rebalance to no worker or no executor", async () => {
+  it("refuses a rebalance to zero workers or zero executors", async () => {
     const stage = await startNimbus();
     await stage.submit("wc", wordCountThrift());
     for (const options of [{ num_workers: 0 }, { num_executors: new Map([["split", 0]]) }]) {
@@ -30,7 +30,7 @@ describe("nimbus", () => {
     }
   });
 
-  it("gives a supervisor that asks the assignments of its own node", async () => {
+  it("returns to a supervisor only the assignments of its own node", async () => {
     const stage = await startNimbus();
     await stage.submit("wc", wordCountThrift());
     const [id = ""] = await stage.do(stage.state.topologies());
@@ -42,7 +42,7 @@ describe("nimbus", () => {
     assert.deepEqual([await idsOn("s1"), await idsOn("s2")], [[id], []]);
   });
 
-  it("adds up what the executors of a topology ask for", async () => {
+  it("sums the memory and CPU that a topology's executors request", async () => {
     const stage = await startNimbus();
     await stage.submit("wc", wordCountThrift({ split: 2, count: 2 }), {
       "topology.acker.executors": 0,

@@ -146,7 +146,7 @@ async function runSeed(seed: number): Promise<Tally> {
   return tally;
 }
 
-it("each call ends in its own answer or in an error, in time, through faults", async () => {
+it("each Thrift call gets its own response or an error, in time, under faults", async () => {
   let answered = 0;
   const failed = new Map<string, number>();
   let clientsGone = 0;

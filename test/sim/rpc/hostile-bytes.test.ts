@@ -63,7 +63,7 @@ function send(line: RawLine, bytes: Buffer, random: SeededRandom): void {
   }
 }
 
-it("a Thrift server goes on, whatever comes", async () => {
+it("a Thrift server keeps serving under hostile bytes", async () => {
   for (const seed of seeds({ smoke: 10 })) {
     const random = new SeededRandom(seed, "hostile bytes");
     let handled = 0;

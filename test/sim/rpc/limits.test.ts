@@ -39,7 +39,7 @@ function callOf(sequenceId: number, bytes: number): Buffer {
 }
 
 describe("a Thrift server", () => {
-  it("takes frames up to its bound, and ends the connection of a longer one", async () => {
+  it("accepts frames up to its size limit, and closes the connection on a longer one", async () => {
     const { stage, other } = await limited({ maxFrameBytes: 1000 });
     const fits = await stage.dial();
     const whole = callOf(1, 965);
@@ -56,7 +56,7 @@ describe("a Thrift server", () => {
     await goesOn(stage, other);
   });
 
-  it("waits for the rest of a frame for a while", async () => {
+  it("closes a connection whose frame stays incomplete past the stall timeout", async () => {
     const { stage, other } = await limited({ stallMs: 6000 });
     const lines: RawLine[] = [];
     for (const count of [1, 4, 20]) {
@@ -74,7 +74,7 @@ describe("a Thrift server", () => {
     await goesOn(stage, other);
   });
 
-  it("learns that a client has left behind more than is read while its call waits", async () => {
+  it("detects a client's disconnect during a pending call, even behind unread requests", async () => {
     const gone = Promise.withResolvers<void>();
     const stage = new Stage({
       service: DistributedRPC,
@@ -92,7 +92,7 @@ describe("a Thrift server", () => {
     await stage.finish(gone.promise, "the end of the call");
   });
 
-  it("waits for a client that reads slowly, and ends one that reads nothing", async () => {
+  it("tolerates a client that reads slowly, and disconnects one that reads nothing", async () => {
     const { stage, other } = await limited({ stallMs: 6000 });
     const line = await stage.dial();
     line.socket.pause();
@@ -108,7 +108,7 @@ describe("a Thrift server", () => {
     await goesOn(stage, other);
   });
 
-  it("keeps no more unread answers than its bound", async () => {
+  it("disconnects a client whose unread responses exceed the limit", async () => {
     const answers: (() => void)[] = [];
     const stage = new Stage({
       service: DistributedRPC,
@@ -132,7 +132,7 @@ describe("a Thrift server", () => {
     assert.equal(await stage.finish(other.calls.execute({ functionName: "on" }), "others go on"), "on");
   });
 
-  it("reads no more of a client that has enough calls waiting, and goes on after an answer", async () => {
+  it("stops reading from a client at its limit of pending calls, and resumes after a response", async () => {
     const answers: (() => void)[] = [];
     const stage = new Stage({
       service: DistributedRPC,
@@ -158,7 +158,7 @@ describe("a Thrift server", () => {
     );
   });
 
-  it("reads nothing while all calls together hold too much, and goes on when some are answered", async () => {
+  it("stops reading while pending calls exceed the memory limit, and resumes after responses", async () => {
     const answers: (() => void)[] = [];
     const stage = new Stage({
       service: DistributedRPC,
@@ -181,7 +181,7 @@ describe("a Thrift server", () => {
     assert.equal((await stage.finish(Promise.all(calls), "all are answered")).length, 8);
   });
 
-  it("takes large calls one after the other while too many have begun", async () => {
+  it("serves all large calls when their partial frames together exceed the memory limit", async () => {
     const { stage, other } = await limited({ heldBytesMax: 1_000_000, stallMs: 6000 });
     const lines: RawLine[] = [];
     for (let count = 0; count < 8; count++) {
@@ -195,7 +195,7 @@ describe("a Thrift server", () => {
     await stage.until(() => lines.every(({ received }) => received.length > 300_000), "all are answered", 5000);
   });
 
-  it("is not stopped by clients that begin large calls and never end them", async () => {
+  it("is not blocked by clients that start large calls and never finish them", async () => {
     const { stage } = await limited({ heldBytesMax: 1_000_000, stallMs: 6000 });
     for (let count = 0; count < 8; count++) (await stage.dial()).socket.write(callOf(1, 300_000).subarray(0, 290_000));
     const line = await stage.dial();
@@ -203,7 +203,7 @@ describe("a Thrift server", () => {
     await stage.until(() => line.received.length > 300_000, "its answer", 60_000);
   });
 
-  it("lets the most idle connection go for a new one, and none that waits for an answer", async () => {
+  it("evicts the most idle connection for a new one, but never one with a pending call", async () => {
     const stage = new Stage({
       service: DistributedRPC,
       limits: { connectionsMax: 2, stallMs: 60 },
@@ -226,7 +226,7 @@ describe("a Thrift server", () => {
     assert.ok(recent.isOpen && third.isOpen && server.connectionCount === 2);
   });
 
-  it("does not write a line for each of a thousand bad connections", async () => {
+  it("rate-limits its warnings about hundreds of bad connections", async () => {
     const { stage, other } = await limited({ stallMs: 6000 });
     for (let count = 0; count < 300; count++) (await stage.dial()).socket.write(frameOf("00"));
     await stage.world.run({ forMs: 3000 });

@@ -15,7 +15,7 @@ const smokeSeeds = 30;
 const replayed = process.env.STORM_LAB_SEED !== undefined;
 
 describe("a cluster under faults", () => {
-  it("keeps every promise, and comes right in time when they cease", async (context) => {
+  it("holds every invariant, and converges in time after the faults end", async (context) => {
     const print = (line: string) => process.stderr.write(`${line}\n`);
     const faults = new Map<string, number>();
     let [runs, largest, worstMs, killed, writes, leaders] = [0, 0, 0, 0, 0, 0];
@@ -44,7 +44,7 @@ describe("a cluster under faults", () => {
     assert.ok(killed >= runs && leaders > 1.2 * runs, `${killed} kills and ${leaders} leaderships prove little`);
   });
 
-  it("is the same to the byte for the same seed", async () => {
+  it("produces an identical trace and output for the same seed", async () => {
     const told = async (seed: number) => {
       const lines: string[] = [];
       const { trace } = await runSeed(seed, (line) => lines.push(line));

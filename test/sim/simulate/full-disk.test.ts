@@ -8,7 +8,7 @@ async function readSupervisors({ world, nimbus }: RunningCluster) {
 }
 
 describe("a supervisor whose disk is full", () => {
-  it("offers no slots and says why, also while it has no work, until there is space again", async () => {
+  it("offers no slots and reports why, even when it is idle, until there is space again", async () => {
     const running = new RunningCluster(1, 3);
     await running.startDaemons();
     running.world.setDisk("node2", { full: true });

@@ -9,7 +9,7 @@ const candidates = Array.from({ length: 40 }, (_, index) => index + 1).filter((s
 
 describe("a cluster with a planted bug", () => {
   for (const { name, breaks, plant } of plantedBugs) {
-    it(`is found out: ${name}`, async (context) => {
+    it(`fails the matching invariant check: ${name}`, async (context) => {
       const remove = plant();
       context.after(remove);
       for (const seed of candidates) {

@@ -30,8 +30,8 @@ async function opened(setup: Partial<Setup>) {
 const hostIn = ({ hosts }: ClusterPicture, name: string) => hosts.find((host) => host.name === name);
 const statesOf = (picture: ClusterPicture, name: string) => hostIn(picture, name)?.processes.map(({ state }) => state);
 
-describe("the playground's world", () => {
-  it("keeps all promises under a person's faults, and its command repeats the run to the byte", async () => {
+describe("the playground's simulation", () => {
+  it("holds all invariants under user-injected faults, and its command reproduces the run exactly", async () => {
     const hosts = ["zk1", "zk2", "zk3", "nimbus1", "nimbus2", "node1", "node2", "node3"];
     const acts = [
       ...hosts.flatMap((host) => ["kill", "pause", "partition", "heal", "heal"].map((verb) => `${verb} ${host}`)),
@@ -59,7 +59,7 @@ describe("the playground's world", () => {
     assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 promises held/);
   });
 
-  it("reaches a worker that was killed behind a partition, and tells each leader of ZooKeeper once", async () => {
+  it("recovers from a worker killed behind a partition, and reports each ZooKeeper leader once", async () => {
     const cut = "7.575 partition node1, 8.175 kill node1, 10.56 partition zk3, 12.32 pause node2";
     const more = "14.005 partition node1 node2, 15.305 kill node2, 16.555 heal node1";
     const run = await opened({ seed: 69, isRandom: true, acts: `3.005 submit, ${cut}, ${more}` });
@@ -81,19 +81,19 @@ describe("the playground's world", () => {
     assert.deepEqual(hostIn(await run.act("heal zk1"), "zk1")?.cutFrom, ["zk2"]);
   });
 
-  it("submits no more topologies than have room", async () => {
+  it("submits no more topologies than the cluster has slots for", async () => {
     const run = await opened({ nodes: 1, durationSecs: 4, acts: "1 submit, 1 submit, 1 submit" });
     assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 promises held/);
     assert.equal(run.lines.filter((line) => line.includes("submits nothing")).length, 1);
   });
 
-  it("steps to the next line, and drops later acts when a person acts", async () => {
+  it("steps to the next event, and drops later scripted actions when the user acts", async () => {
     const run = await opened({ acts: "4 kill nimbus1, 9 kill nimbus2" });
     assert.match((await run.step()).lines[0]?.text ?? "", /^ +4\.0 s {2}nimbus1 +! nimbus is killed \(kill -9\)$/);
     assert.match((await run.act("heal nimbus1")).acts, /^4 kill nimbus1, 4\.0\d+ heal nimbus1$/);
   });
 
-  it("refuses acts that this cluster cannot do", async () => {
+  it("rejects actions that are malformed or impossible on this cluster", async () => {
     const good = "1 submit, 2.5 kill node3:6703, 2.5 partition zk1 node1, 9 heal zk1";
     assert.equal(actsText(readActs(good, 3) as []), good);
     const bad = ["kill zk1", "1 kill", "1 kill node4", "1 kill zk1:6700", "1 heal node1:6700", "1 kill zk1 zk2"];

@@ -43,7 +43,7 @@ function assertReasons(walk: Walk, before: ElectionView, [from, to]: readonly st
   return true;
 }
 
-describe("an election that is stepped", () => {
+describe("a step-by-step election", () => {
   it("is won by the newest epoch, then the newest transaction, then the highest id", async () => {
     const reasons = new Set<string>();
     for (const seed of seeds({ smoke: 8 })) {
@@ -62,14 +62,14 @@ describe("an election that is stepped", () => {
       assert.ok(reasons.has("id") && reasons.has("zxid"), [...reasons].join());
   });
 
-  it("goes another way when the best server dies, and the shorter history follows", async () => {
+  it("is won by a server with a shorter history when the best server dies", async () => {
     const walk = await election(3);
     const view = await untilServed(await election(3, ["kill zk2"]), 2);
     assert.deepEqual(leaders(view), ["zk1"]);
     assert.deepEqual(leaders(await untilServed(walk, 3)), ["zk2"]);
   });
 
-  it("never has two leaders with a quorum, and is the same again for the same choices", async () => {
+  it("never has two leaders with a quorum, and replays identically for the same choices", async () => {
     let [lost, reasons] = [0, 0];
     for (const seed of seeds({ smoke: 5 })) {
       const random = new SeededRandom(seed, "hand");
@@ -92,7 +92,7 @@ describe("an election that is stepped", () => {
   });
 });
 
-describe("a sentence that is stepped", () => {
+describe("a step-by-step tuple tree", () => {
   it("is acked when the acker's ledger comes to 0, in whatever order the acks arrive", async () => {
     for (const seed of seeds({ smoke: 5 })) {
       const random = new SeededRandom(seed, "hand");

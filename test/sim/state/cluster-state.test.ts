@@ -74,8 +74,8 @@ class Stage {
   }
 }
 
-describe("the layout", () => {
-  it("is Storm's: nodes of a start, and gzipped Thrift in them", async () => {
+describe("the cluster state in ZooKeeper", () => {
+  it("has Storm's layout: the same base znodes, and gzipped Thrift values", async () => {
     const stage = new Stage(1);
     const { state, writes } = await stage.leader();
     await stage.do(state.makeBaseNodes());
@@ -100,7 +100,7 @@ describe("the layout", () => {
     assert.deepEqual(await stage.do(state.storm("wc-1-1700000000")), storm);
   });
 
-  it("gives back what was written, and takes it away with the topology", async () => {
+  it("returns what was written, and removes it with the topology", async () => {
     const stage = new Stage(2);
     const { state, writes } = await stage.leader();
     const id = "wc-1-1700000000";
@@ -139,7 +139,7 @@ describe("the layout", () => {
     }
   });
 
-  it("lets no assignment come behind a topology's removal", async () => {
+  it("refuses an assignment for a topology that was removed", async () => {
     const stage = new Stage(12);
     const { state, writes } = await stage.leader();
     for (const assigned of [true, false]) {
@@ -155,7 +155,7 @@ describe("the layout", () => {
     assert.deepEqual(await stage.do(state.assignments()), []);
   });
 
-  it("overwrites a topology's base only as it was read", async () => {
+  it("replaces a topology's StormBase only at the version that was read", async () => {
     const stage = new Stage(3);
     const { state, writes } = await stage.leader();
     await stage.do(writes.createStorm("t", storm));
@@ -186,7 +186,7 @@ describe("the layout", () => {
     assert.equal(await stage.do(state.lastError("t", "none")), null);
   });
 
-  it("passes over what cannot be read, says so once for each time that it was written, and is strict where asked to", async () => {
+  it("skips undecodable znodes with one warning per write, and rejects them in strict mode", async () => {
     const stage = new Stage(5);
     const { state } = stage.daemon("s1");
     const strict = stage.daemon("w1", { isStrict: true }).state;
@@ -218,7 +218,7 @@ describe("the layout", () => {
 });
 
 describe("a leader's writes", () => {
-  it("stop when another one leads", async () => {
+  it("are rejected once another nimbus leads", async () => {
     const stage = new Stage(6);
     const old = await stage.leader("n1");
     assert.equal(await stage.do(old.writes.setAssignment("t", assignment)), false, "there is no such topology");
@@ -237,8 +237,8 @@ describe("a leader's writes", () => {
   });
 });
 
-describe("kept nodes", () => {
-  it("are written again soon when their value could not be had at all", async () => {
+describe("a daemon's self-renewing ephemeral znodes", () => {
+  it("are retried soon after computing their value throws", async () => {
     const stage = new Stage(8);
     const { state } = stage.daemon("s1");
     let asked = 0;
@@ -251,7 +251,7 @@ describe("kept nodes", () => {
     assert.notEqual(await stage.owner("/storm/supervisors/s1"), -1n);
   });
 
-  it("are written again in the session after an expired one, and when somebody deletes them", async () => {
+  it("are recreated after the session expires, and after they are deleted", async () => {
     const stage = new Stage(7);
     const { state } = stage.daemon("s1");
     let beats = 0;
@@ -274,7 +274,7 @@ describe("kept nodes", () => {
     assert.equal(await stage.owner(path), -1n, "it was closed");
   });
 
-  it("are taken over from the life before", async () => {
+  it("are taken over from the daemon's previous process after a restart", async () => {
     const stage = new Stage(8);
     const before = stage.daemon("s1");
     await stage.do(before.state.keepSupervisor("s1", 5000, () => supervisor(1)).refresh());
@@ -286,7 +286,7 @@ describe("kept nodes", () => {
     assert.notEqual(await stage.owner("/storm/supervisors/s1"), 0n);
   });
 
-  it("say which version of a blob a nimbus has, and only that", async () => {
+  it("record only the current version of a blob that a nimbus holds", async () => {
     const stage = new Stage(9);
     const { state, writes } = await stage.leader("n1");
     const old = await stage.do(state.keepBlob("key", "n1:6627:0", 1));
@@ -303,7 +303,7 @@ describe("kept nodes", () => {
   });
 });
 
-describe("following", () => {
+describe("a watcher of cluster state", () => {
   function followed(stage: Stage, state: ClusterState, pollMs: number) {
     const seen: string[] = [];
     const { runtime } = stage.world.start({ host: "follower" });
@@ -316,7 +316,7 @@ describe("following", () => {
     return { seen, following };
   }
 
-  it("sees each change at once by its watch, from before the parent exists", async () => {
+  it("sees each change at once, even when it starts before the parent znode exists", async () => {
     const stage = new Stage(10);
     const { state } = stage.daemon("n1");
     const { seen, following } = followed(stage, state, 1_000_000);
@@ -348,7 +348,7 @@ describe("following", () => {
     assert.equal(seen.length, readings);
   });
 
-  it("sees it by polling when no watch fires", async () => {
+  it("sees a change by polling when no watch fires", async () => {
     const stage = new Stage(11);
     const { state } = stage.daemon("n1");
     const deaf = Object.create(state, { supervisors: { value: () => state.supervisors() } }) as ClusterState;

@@ -61,7 +61,7 @@ function leaders(candidates: readonly Candidate[]): string[] {
 }
 
 describe("the leader latch", () => {
-  it("lets the first in line lead, and the next when its session has ended", async () => {
+  it("makes the first candidate leader, and the next one when the first's session expires", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const zk = new SimulatedZooKeeper(world);
     const first = new Candidate(zk, "n1");
@@ -87,7 +87,7 @@ describe("the leader latch", () => {
     assert.ok(world.nowMs - startedMs < 500, `after ${world.nowMs - startedMs} ms`);
   });
 
-  it("hands on at once when the leader leaves, and takes it back after its pause", async () => {
+  it("hands over at once when the leader quits, and lets it lead again after its pause", async () => {
     const world = new SimulatedWorld({ seed: 3, logLevel: "error" });
     const zk = new SimulatedZooKeeper(world);
     const first = new Candidate(zk, "n1");
@@ -103,7 +103,7 @@ describe("the leader latch", () => {
     assert.equal(first.gained.length, 2);
   });
 
-  it("notices that somebody deleted its node", async () => {
+  it("gives up leadership and rejoins when its znode is deleted", async () => {
     const world = new SimulatedWorld({ seed: 4, logLevel: "error" });
     const zk = new SimulatedZooKeeper(world);
     const only = new Candidate(zk, "n1");
@@ -199,12 +199,12 @@ async function runSeed(seed: number, fenced = true): Promise<string[]> {
   return wrong;
 }
 
-describe("two leaders", () => {
-  it("never act, whatever dies, sleeps or is cut off", async () => {
+describe("leader fencing", () => {
+  it("never lets two leaders write, under kills, pauses and partitions", async () => {
     for (const seed of seeds({ smoke: 6 })) assert.deepEqual(await runSeed(seed), [], `seed ${seed}`);
   });
 
-  it("would be caught without the fence", async () => {
+  it("is necessary: without it, the simulation finds a violation", async () => {
     let caught = false;
     for (let seed = 1; seed <= 12 && !caught; seed++) caught = (await runSeed(seed, false)).length > 0;
     assert.ok(caught, "twelve seeds noticed nothing");

@@ -25,7 +25,7 @@ class Disk {
 }
 
 describe("local state", () => {
-  it("keeps its keys in the newest of four complete versions", async () => {
+  it("keeps four versions, and reads its keys from the newest", async () => {
     const disk = new Disk(1);
     const { state, runtime } = disk.open();
     assert.equal(await disk.do(state.get("supervisor-id", LSSupervisorId)), null);
@@ -39,7 +39,7 @@ describe("local state", () => {
     assert.equal((await disk.do(runtime.fs.list(directory))).length, 8);
   });
 
-  it("passes over a version that is not complete or cannot be read", async () => {
+  it("skips a version that is incomplete or unreadable", async () => {
     const disk = new Disk(2);
     const { state, runtime } = disk.open();
     await disk.do(state.put("supervisor-id", LSSupervisorId, { supervisor_id: "good" }));

@@ -43,8 +43,8 @@ const base = { name: "wc", status: "ACTIVE", num_workers: 1 } as const;
 const everybody = [{ perms: 31, scheme: "world", id: "anyone" }];
 const creds = { creds: new Map([["key", "secret"]]) };
 
-describe("a cluster's memory that has owners", () => {
-  it("is read by all and written by its daemons", async () => {
+describe("cluster state with ACLs", () => {
+  it("is readable by all except for credentials, and writable only by the daemons", async () => {
     const stage = new Stage(1);
     const { state, writes } = await stage.nimbus("n1", true);
     await stage.do(writes.createStorm("wc-1", base));
@@ -66,7 +66,7 @@ describe("a cluster's memory that has owners", () => {
     await stage.do(writes.removeRemains("wc-1"));
   });
 
-  it("lets a Java topology write its own nodes, and the state that Trident has left for it", async () => {
+  it("lets a Java topology write only its own znodes and the Trident state of its spouts", async () => {
     const stage = new Stage(3);
     const { state, writes } = await stage.nimbus("n1", true);
     const as = (login: string) =>
@@ -111,7 +111,7 @@ describe("a cluster's memory that has owners", () => {
     await stage.refused(first.setData("/transactional/lines/user", null), "a topology that has ended");
   });
 
-  it("is taken over from a time without owners, whose workers go on", async () => {
+  it("is migrated from a state without ACLs, and older workers can still report errors", async () => {
     const stage = new Stage(2);
     const before = await stage.nimbus("n1", false);
     await stage.do(before.writes.createStorm("wc-1", base));

@@ -34,10 +34,10 @@ function stage(seed: number) {
   return { world, zk, open };
 }
 
-describe("what Trident remembers", () => {
-  it("in memory", () => holds(new MemoryTransactionalState()));
+describe("Trident's transactional state", () => {
+  it("satisfies its contract in memory", () => holds(new MemoryTransactionalState()));
 
-  it("in ZooKeeper", async () => {
+  it("satisfies its contract in ZooKeeper", async () => {
     const { world, open } = stage(1);
     const state = open("worker");
     await world.finish(
@@ -46,7 +46,7 @@ describe("what Trident remembers", () => {
     );
   });
 
-  it("is written by one of two at a time, though the server dies under them", async () => {
+  it("is replaced atomically by two competing writers, even while the ZooKeeper server restarts", async () => {
     for (const seed of seeds({ smoke: 20 })) {
       const { world, zk, open } = stage(seed);
       const states = [open("a"), open("b")];

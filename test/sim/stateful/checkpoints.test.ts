@@ -75,7 +75,7 @@ describe("states whose workers are killed", () => {
     if (runs >= 30) assert.ok(deaths >= runs && replays > runs, `felt: ${deaths} deaths, ${replays} replays`);
   });
 
-  it("also when a worker dies at any one call within a few checkpoints", async () => {
+  it("stay correct when a worker dies at any single runtime call within a few checkpoints", async () => {
     for (let operation = 1; operation <= 50; operation++) {
       const kill = { worker: operation % workers, operation, atMs: 150 };
       const { violations, deaths } = await runCounted(1, [kill]);
@@ -84,7 +84,7 @@ describe("states whose workers are killed", () => {
   });
 
   for (const { name, plant } of plantedBugs) {
-    it(`are found out when their bolts ${name}`, async (t) => {
+    it(`fail the simulation's checks when their bolts ${name}`, async (t) => {
       t.after(plant());
       const found: number[] = [];
       for (let seed = 1; seed <= 30 && found.length === 0; seed++)
@@ -93,7 +93,7 @@ describe("states whose workers are killed", () => {
     });
   }
 
-  it("count each item once when nobody dies", async () => {
+  it("count each item exactly once when no worker dies", async () => {
     assert.deepEqual(await runCounted(3, []), { violations: [], deaths: 0, replays: 0 });
   });
 });

@@ -4,7 +4,7 @@ import { it } from "node:test";
 import { scrapeMetrics, sumOf } from "../../kit/prometheus.ts";
 import { SupervisorStage } from "./stage.ts";
 
-it("a supervisor's metrics tell what its slots do, and why workers ended", async () => {
+it("a supervisor's metrics report its slots' states, and why workers were ended", async () => {
   const stage = new SupervisorStage(1);
   await stage.zk.untilWhole();
   stage.startSupervisor("s1");

@@ -48,7 +48,7 @@ async function begin(seed: number, hosts: readonly string[], zooKeepers = 1): Pr
 describe("a supervisor", () => {
   const wc = new Map([["wc-1-1", [{ host: "s1", port: 6700, executors }]]]);
 
-  it("fetches code, launches a worker, reports it, and ends it when it is not wanted any more", async () => {
+  it("fetches code, launches a worker, reports it, and stops it when it is unassigned", async () => {
     const stage = await begin(1, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -63,7 +63,7 @@ describe("a supervisor", () => {
     await untilRuns(stage, new Map());
   });
 
-  it("gives a Java worker more time to end than others", async () => {
+  it("gives a Java worker more time to shut down than other workers", async () => {
     for (const isJava of [false, true]) {
       const stage = await begin(1, ["s1"]);
       await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
@@ -92,7 +92,7 @@ describe("a supervisor", () => {
     assert.deepEqual([said("Downloading code"), said("Could not download")], [1, 0]);
   });
 
-  it("launches again what has died, and what has gone silent", async () => {
+  it("relaunches a worker that has died or has stopped sending heartbeats", async () => {
     const stage = await begin(2, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -111,7 +111,7 @@ describe("a supervisor", () => {
     await untilRuns(stage, wc);
   });
 
-  it("starts a topology at once in a slot where another one has failed again and again", async () => {
+  it("starts a topology without backoff in a slot where another one has failed repeatedly", async () => {
     const stage = await begin(12, ["s1"]);
     const slots = wc.get("wc-1-1") ?? [];
     await stage.finish(stage.assign("wc-1-1", slots), "assigned");
@@ -126,7 +126,7 @@ describe("a supervisor", () => {
     assert.ok(stage.world.nowMs - startMs < 1000, `${stage.world.nowMs - startMs} ms`);
   });
 
-  it("lets a worker be silent for as long as its topology allows, also after its own death", async () => {
+  it("honours topology.worker.timeout.secs for a silent worker, also across its own restart", async () => {
     const stage = await begin(9, ["s1"]);
     stage.topologyConf = { "topology.worker.timeout.secs": 300 };
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
@@ -143,7 +143,7 @@ describe("a supervisor", () => {
     await untilRuns(stage, wc);
   });
 
-  it("starts a worker again when its topology gets another conf, once", async () => {
+  it("restarts a worker exactly once when its topology's conf changes", async () => {
     const stage = await begin(10, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -173,7 +173,7 @@ describe("a supervisor", () => {
     assert.equal(supervisor.alive, true);
   });
 
-  it("leaves its workers alone when the clock is set", async () => {
+  it("keeps its workers when the wall clock jumps", async () => {
     const stage = await begin(8, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -186,7 +186,7 @@ describe("a supervisor", () => {
     }
   });
 
-  it("finds its workers again after its own death, and leaves them alone", async () => {
+  it("adopts its running workers after a restart, and does not relaunch them", async () => {
     const stage = await begin(3, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -202,7 +202,7 @@ describe("a supervisor", () => {
     );
   });
 
-  it("ends, after its own death, what was taken away meanwhile", async () => {
+  it("stops, after a restart, the workers that were unassigned while it was down", async () => {
     const stage = await begin(4, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -212,7 +212,7 @@ describe("a supervisor", () => {
     await untilRuns(stage, new Map());
   });
 
-  it("keeps its workers while ZooKeeper is away", async () => {
+  it("keeps its workers while ZooKeeper is down", async () => {
     const stage = await begin(5, ["s1"]);
     await stage.finish(stage.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
     await untilRuns(stage, wc);
@@ -228,7 +228,7 @@ describe("a supervisor", () => {
     await untilRuns(stage, wc);
   });
 
-  it("refuses the id of another supervisor", async () => {
+  it("refuses to start with the id of another supervisor", async () => {
     const stage = await begin(6, ["s1"]);
     const [id = ""] = await stage.finish(stage.state.supervisors(), "the id");
     const copy = stage.world.start({ host: "s2", name: "copy" }).runtime;
@@ -255,8 +255,8 @@ describe("a supervisor", () => {
   });
 });
 
-describe("over seeds of crashes, pauses and changes", () => {
-  it("slots come to hold what is wanted, each with one owner, and no orphan stays", async () => {
+describe("supervisors under seeded crashes, pauses and reassignments", () => {
+  it("converge to the assignments, with one worker per slot and no orphans", async () => {
     for (const seed of seeds({ smoke: 15 })) await runSeed(seed);
   });
 });

@@ -24,7 +24,7 @@ async function startWorker() {
 }
 
 describe("a supervisor's worker", () => {
-  it("leaves no folder when its topology has gone", async () => {
+  it("leaves no folder after its topology is unassigned", async () => {
     const { stage, runtime } = await startWorker();
     assert.equal((await stage.finish(runtime.fs.list(workersFolder), "the folders")).length, 1);
     await stage.finish(stage.unassign("wc-1-1"), "unassigned");
@@ -32,7 +32,7 @@ describe("a supervisor's worker", () => {
     assert.deepEqual(await stage.finish(runtime.fs.list(workersFolder), "the folders"), []);
   });
 
-  it("lives on without heartbeats while it uses the processor, and is killed when it does not", async (context) => {
+  it("is kept without heartbeats while it uses CPU time, and is killed when it does not", async (context) => {
     const { stage, worker } = await startWorker();
     let busyUntilMs = Number.POSITIVE_INFINITY;
     const { processes } = stage.supervisor("s1").runtime;

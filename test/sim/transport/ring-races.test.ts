@@ -99,7 +99,7 @@ async function firstFault(links: typeof ringLinks): Promise<string | null> {
   return null;
 }
 
-test("every frame arrives whole and in order, however the two sides interrupt each other", async () => {
+test("every frame arrives intact and in order, however the reader and the writer interleave", async () => {
   assert.equal(await firstFault(ringLinks), null);
 });
 
@@ -127,7 +127,7 @@ const plantedBugs: readonly [name: string, fault: string, ...changes: [string, s
 ];
 
 for (const [name, fault, ...changes] of plantedBugs) {
-  test(`the seeds find ${name}`, async () => {
+  test(`the seeded interleavings detect a planted bug: ${name}`, async () => {
     await using directory = await temporaryDirectory();
     for (const file of ["ring", "links"]) {
       const url = new URL(`../../../src/transport/rings/${file}.ts`, import.meta.url);

@@ -68,7 +68,7 @@ function forgetting(what: "last" | "before"): () => void {
   };
 }
 
-describe("a Trident with a bug is found out:", () => {
+describe("the simulation detects a planted bug in Trident:", () => {
   for (const [name, { isOpaque, plant }] of Object.entries(plantedBugs)) {
     it(name, { skip: process.env.STORM_LAB_SEED !== undefined }, async (context) => {
       context.after(plant());

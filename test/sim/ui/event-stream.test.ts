@@ -52,7 +52,7 @@ function beat(state: ClusterState, startedSecs: number): Promise<void> {
 }
 
 describe("the event stream", () => {
-  it("tells what daemons do, in order, and resumes where one left off", async () => {
+  it("sends daemon events in order, and resumes after a client's last event id", async () => {
     const { daemon, finish, lead, watch, until } = await stage();
     const nimbus = await lead("nimbus1");
     await until("leader-elected");
@@ -90,7 +90,7 @@ describe("the event stream", () => {
     );
   });
 
-  it("tells of a leader and a supervisor that die when their sessions do", async () => {
+  it("reports a lost leader and a lost supervisor when their sessions expire", async () => {
     const { world, daemon, lead, until } = await stage();
     const nimbus = await lead("nimbus1");
     const node = daemon("node1");

@@ -56,9 +56,9 @@ function tryOne({ name, read }: Decoder, message: Buffer): void {
   assert.ok(clock.monotonicMs() - startMs < longestMs, `${name} took too long for ${shown}`);
 }
 
-describe("a decoder of bytes that anybody can send", async () => {
+describe("a decoder of untrusted bytes", async () => {
   for (const decoder of await allDecoders())
-    it(`reads or refuses, whatever comes: ${decoder.name}`, () => {
+    it(`either decodes or cleanly rejects every mutated input: ${decoder.name}`, () => {
       assert.ok(decoder.examples.length > 0);
       for (const hex of kept[decoder.name] ?? []) tryOne(decoder, Buffer.from(hex, "hex"));
       for (const seed of seeds({ smoke: 50 })) {

@@ -77,7 +77,7 @@ describe("a worker of a cluster", () => {
     assert.deepEqual(record.fails, []);
   });
 
-  it("starts without a worker that never comes, and says so", async () => {
+  it("starts without a peer worker that never appears, and logs that it cannot be reached", async () => {
     const { stage, record } = new Counting();
     await stage.begin([...here, [2, 2, "s2", 6700], [3, 3, "s3", 6700]]);
     await stage.start(1, 6700);
@@ -86,7 +86,7 @@ describe("a worker of a cluster", () => {
     await stage.until(() => record.emits.length > 0, "it begins");
   });
 
-  it("sends to where tasks are moved, and loses no tracked tuple of a worker that died", async () => {
+  it("sends to a task's new location, and loses no tracked tuple of a worker that died", async () => {
     const counting = new Counting();
     const { stage, counted } = counting;
     await stage.begin(apart);
@@ -102,7 +102,7 @@ describe("a worker of a cluster", () => {
     assert.equal(stays.outcome, null, "its own executors are the same: it goes on");
   });
 
-  it("goes on while ZooKeeper is away", async () => {
+  it("keeps running while ZooKeeper is down", async () => {
     const counting = new Counting();
     const { stage, counted } = counting;
     await stage.begin(together);
@@ -118,7 +118,7 @@ describe("a worker of a cluster", () => {
     ["its executors have changed", [...here, [2, 2, "s1", 6700], [3, 3, "s2", 6700]] as const],
     ["its slot has gone", [[1, 4, "s2", 6700]] as const],
   ] as const) {
-    it(`ends in order when ${what}`, async () => {
+    it(`shuts down gracefully when ${what}`, async () => {
       const { stage, counted, closed } = new Counting();
       await stage.begin(together);
       const worker = await stage.start(1, 6700);
@@ -131,7 +131,7 @@ describe("a worker of a cluster", () => {
     });
   }
 
-  it("ends when its topology is killed, even with nobody to tell it", async () => {
+  it("stops emitting when its topology is killed, and exits on its removal without a supervisor", async () => {
     const { stage, counted, record, closed } = new Counting();
     await stage.begin(together);
     const worker = await stage.start(1, 6700);
@@ -149,7 +149,7 @@ describe("a worker of a cluster", () => {
     assert.deepEqual(closed, ["node1", "node1"]);
   });
 
-  it("opens nothing of a topology that is not active, and follows its status", async () => {
+  it("emits nothing while its topology is inactive, and follows activate and deactivate", async () => {
     const { stage, record } = new Counting();
     await stage.begin(together, "INACTIVE");
     await stage.start(1, 6700);
@@ -166,7 +166,7 @@ describe("a worker of a cluster", () => {
     await stage.until(() => record.emits.length > emits, "it runs again");
   });
 
-  it("ends of what a component throws, and tells ZooKeeper where", async () => {
+  it("exits when a component throws, and reports the error with host and port to ZooKeeper", async () => {
     const counting = new Counting();
     const { stage, counted } = counting;
     await stage.begin(together);
@@ -180,7 +180,7 @@ describe("a worker of a cluster", () => {
     assert.deepEqual([error?.host, error?.port], [stage.world.host("node1").address, 6700]);
   });
 
-  it("tells ZooKeeper who has its port, and what nobody caught", async () => {
+  it("reports a port conflict and an uncaught error to ZooKeeper", async () => {
     const { stage, counted } = new Counting();
     await stage.begin(together);
     const first = await stage.start(1, 6700);
@@ -195,7 +195,7 @@ describe("a worker of a cluster", () => {
     assert.ok((await told()).some((text) => text.startsWith("ReferenceError: dictionary is not defined")));
   });
 
-  it("beats in a file, to its supervisor, and while there is none to nimbus", async () => {
+  it("sends heartbeats to a file and to its supervisor, and to nimbus while the supervisor is down", async () => {
     const { stage } = new Counting();
     await stage.begin(together);
     const heard: SupervisorWorkerHeartbeat[] = [];
@@ -235,7 +235,7 @@ describe("a worker of a cluster", () => {
     assert.deepEqual(stage.nimbus.heartbeats.at(-1)?.executors, executors);
   });
 
-  it("ends when its place on disk is taken away", async () => {
+  it("exits with SL-WORKER-UNWANTED when its worker folder is removed", async () => {
     const { stage, counted } = new Counting();
     await stage.begin(together);
     const worker = await stage.start(1, 6700);
@@ -245,7 +245,7 @@ describe("a worker of a cluster", () => {
     assert.ok(worker.outcome instanceof StormLabError && worker.outcome.code === "SL-WORKER-UNWANTED");
   });
 
-  it("reports what its executors count, and takes the report away when it ends in order", async () => {
+  it("reports executor statistics to ZooKeeper, and removes them on graceful shutdown", async () => {
     const { stage, record } = new Counting();
     await stage.begin(together);
     const worker = await stage.start(1, 6700);
@@ -263,7 +263,7 @@ describe("a worker of a cluster", () => {
     assert.equal(await stage.do(stage.nimbus.state.workerBeat(topologyId, "s1", 6700)), null);
   });
 
-  it("asks its supervisor for its executors while ZooKeeper is away, and runs when it is back", async () => {
+  it("gets its assignment from its supervisor while ZooKeeper is down, and runs when it is back", async () => {
     const { stage, record } = new Counting();
     await stage.begin(together);
     const assignment = await stage.do(stage.nimbus.state.assignment(topologyId));
@@ -306,7 +306,7 @@ describe("a worker of a cluster", () => {
     );
   });
 
-  it("does not wait for an author's cleanup that does not come back", async () => {
+  it("stops within the shutdown timeout while ZooKeeper is down", async () => {
     const { stage, counted } = new Counting();
     await stage.begin(together);
     const worker = await stage.start(1, 6700);

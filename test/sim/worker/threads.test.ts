@@ -118,8 +118,8 @@ function placement(away: readonly number[] = [], node = "s2") {
   return [1, 2, 3, 4, 5, 6].map((task) => [task, task, away.includes(task) ? node : "s1", 6700] as const);
 }
 
-describe("threads that are set by hand", () => {
-  it("run every tuple once, and their counts, results and cleanups are the worker's", async () => {
+describe("worker threads whose number is configured", () => {
+  it("process every tuple once, and report their counts, results and cleanups through the worker", async () => {
     const working = new Working({ conf: threeThreads });
     const { stage } = working;
     const worker = await working.begin();
@@ -156,7 +156,7 @@ describe("threads that are set by hand", () => {
     assert.match(String(worker.outcome), /component "work" \(task [45]\) threw RangeError: too far/);
   });
 
-  it("deactivate and activate a spout in a further thread", async () => {
+  it("deactivate and activate a spout that runs in an extra thread", async () => {
     const told: string[] = [];
     const stage = new WorkerStage({ conf: threeThreads }, ({ name }) => {
       const builder = new TopologyBuilder();
@@ -180,7 +180,7 @@ describe("threads that are set by hand", () => {
     );
   });
 
-  it("take no emit for an error that a waiting spout makes while other threads close", async () => {
+  it("report no error for a pending spout emit while other threads close", async () => {
     const stage = new WorkerStage({ conf: threeThreads }, ({ runtime: { timers } }) => {
       const builder = new TopologyBuilder();
       const nextTuple: SpoutScript["nextTuple"] = (out) => pause(timers, 100).then(() => void out.emit([1]));
@@ -199,7 +199,7 @@ describe("threads that are set by hand", () => {
     ["in the same worker", []],
     ["in another worker", [1, 2]],
   ] as const) {
-    it(`hold back a spout ${where} while one of them stands still`, async () => {
+    it(`apply backpressure to a spout ${where} while one of them is stalled`, async () => {
       const conf = { ...threeThreads, "topology.max.spout.pending": null, "topology.message.timeout.secs": 60 };
       const working = new Working({
         conf: { ...conf, "topology.executor.receive.buffer.size": 64 },
@@ -264,7 +264,7 @@ describe("threads that are set by hand", () => {
   });
 });
 
-describe("with nothing set", () => {
+describe("with automatic thread placement", () => {
   const spread = ["worker-1", "executors-1", "executors-2"];
   const together = ["worker-1", "worker-1", "worker-1"];
   const cases: readonly [string, Scene, readonly string[]][] = [

@@ -162,7 +162,7 @@ async function play(seed: number): Promise<Story> {
 }
 
 describe("the ZooKeeper client under faults", () => {
-  it("assures no session longer than the servers hold it, and loses no watch", async () => {
+  it("never considers a session valid longer than the servers do, and loses no watch", async () => {
     const total = { sessions: 0, written: 0, refused: 0 };
     for (const seed of seeds({ smoke: 12 })) {
       const story = await play(seed).catch((error: unknown) => {

@@ -15,7 +15,7 @@ const smokeSeeds = 100;
 const replayed = process.env.STORM_LAB_SEED !== undefined;
 
 describe("an ensemble under faults", () => {
-  it("keeps every promise that it made to a client", async (context) => {
+  it("holds every guarantee that ZooKeeper gives its clients", async (context) => {
     let committed = 0;
     let modelled = 0;
     let runs = 0;
@@ -32,7 +32,7 @@ describe("an ensemble under faults", () => {
     assert.ok(modelled >= runs / 2, `only ${modelled} of ${runs} seeds could be compared with the model`);
   });
 
-  it("runs the same again from the same seed", async () => {
+  it("produces an identical trace for the same seed", async () => {
     const first = await runSeed(11, { faultyMs: 4000 });
     const again = await runSeed(11, { faultyMs: 4000 });
     assert.equal(again.trace, first.trace);

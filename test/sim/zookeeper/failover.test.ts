@@ -41,7 +41,7 @@ describe("an ensemble at tickTime 500", () => {
     await world.until(() => leader.server?.role?.mode === "follower", { what: "the old leader follows" });
   });
 
-  it("steps down when it has no quorum, and serves nobody then", async () => {
+  it("has its leader step down without a quorum, and stay in LOOKING", async () => {
     const ensemble = await serving(4, 3);
     const { world, leader } = ensemble;
     assert.ok(leader);
@@ -52,7 +52,7 @@ describe("an ensemble at tickTime 500", () => {
     assert.equal(leader.peer?.state, "LOOKING");
   });
 
-  it("says in ZooKeeper's words that a server cannot be reached, at each attempt and not more often", async () => {
+  it("logs an unreachable server as ZooKeeper does, and stops logging it once a quorum serves", async () => {
     const log: string[] = [];
     const world = new SimulatedWorld({ seed: 5, log: (line, process) => log.push(`${process.name}: ${line.message}`) });
     const ensemble = new SimulatedEnsemble({ world, size: 3, tickMs: 500 });
@@ -68,7 +68,7 @@ describe("an ensemble at tickTime 500", () => {
     assert.equal(complaints().length, length);
   });
 
-  it("expires no session of a client that is there", async () => {
+  it("expires no session of a connected client", async () => {
     for (let seed = 1; seed <= 3; seed++) {
       const { violations, counts } = await runSeed(seed, { faults: false, faultyMs: 30_000 });
       assert.deepEqual(violations, []);

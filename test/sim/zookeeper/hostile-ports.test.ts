@@ -75,7 +75,7 @@ function nonsense(random: SeededRandom): Uint8Array {
 }
 
 describe("the ports between servers", () => {
-  it("answer or close on nonsense, and the ensemble goes on", async () => {
+  it("survive malformed messages, and the ensemble still commits writes", async () => {
     const { connect, write, ensemble } = await attack(1);
     const random = new SeededRandom(1, "nonsense");
     for (let round = 0; round < 150; round++) {
@@ -89,7 +89,7 @@ describe("the ports between servers", () => {
     assert.ok(ensemble.whole);
   });
 
-  it("drop the oldest of many silent callers, and those that stay silent", async () => {
+  it("close the oldest of many idle connections at once, and the rest after a timeout", async () => {
     for (const port of [electionPort, quorumPort]) {
       const { connect, write, ensemble } = await attack(2);
       const { world } = ensemble;
@@ -108,7 +108,7 @@ describe("the ports between servers", () => {
     }
   });
 
-  it("end a connection whose frame is longer than any vote", async () => {
+  it("close a connection whose frame is longer than any vote", async () => {
     const { connect, ensemble } = await attack(3);
     const socket = await connect(electionPort);
     socket.write(encodeInitialMessage(200, "elsewhere:3888"));
@@ -116,7 +116,7 @@ describe("the ports between servers", () => {
     await ensemble.world.until(() => socket.gone.value, { what: "it is closed", deadlineMs: 2000 });
   });
 
-  it("do not let a stranger take part in an election or in a commit", async () => {
+  it("do not count acks from a server outside the ensemble towards a commit", async () => {
     const { connect, write, ensemble } = await attack(4);
     const socket = await connect(quorumPort);
     const info = Buffer.from("00000000000000090001000000000000000000 00".replaceAll(" ", ""), "hex");

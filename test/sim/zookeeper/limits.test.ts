@@ -82,7 +82,7 @@ async function setUp(settings: string) {
 }
 
 describe("a client that sends faster than the disk writes", () => {
-  it("waits with a bounded queue, and gets every answer in order", async () => {
+  it("is throttled by a bounded queue, and gets every response in order", async () => {
     const { world, server, client } = await setUp("globalOutstandingLimit=100000");
     const one = await client("one");
     const total = 6000;
@@ -103,7 +103,7 @@ describe("a client that sends faster than the disk writes", () => {
     assert.ok(most > 100 && most <= 1000, `${most} requests were queued at once`);
   });
 
-  it("does not keep others out: with too much outstanding, only those who wait for answers are held", async () => {
+  it("does not starve other clients when globalOutstandingLimit is reached", async () => {
     const { world, server, client } = await setUp("globalOutstandingLimit=50");
     const flooding = await client("flooding");
     const modest = await client("modest");
@@ -131,7 +131,7 @@ describe("a client that sends faster than the disk writes", () => {
   });
 });
 
-it("a client cannot send what servers ask of each other", () => {
+it("a client may send delete, but not the servers' internal deleteContainer", () => {
   assert.equal(clientWrites.has(opCode.delete), true);
   assert.equal(clientWrites.has(opCode.deleteContainer), false);
 });

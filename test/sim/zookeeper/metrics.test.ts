@@ -75,7 +75,7 @@ class Ensemble {
 }
 
 describe("a ZooKeeper server's metrics", () => {
-  it("are what mntr tells, by its names, of a leader and of a follower", async () => {
+  it("match the names and values of mntr, on a leader and on a follower", async () => {
     const ensemble = new Ensemble([provider]);
     await ensemble.use();
     const roles = await ensemble.roles();
@@ -118,7 +118,7 @@ describe("a ZooKeeper server's metrics", () => {
     assert.ok((told.get("bytes_received_count")?.samples[0]?.value ?? 0) > 0);
   });
 
-  it("are where zoo.cfg says, and nowhere by default", async () => {
+  it("are served at the address in zoo.cfg, and are off by default", async () => {
     const elsewhere = new Ensemble([provider, "metricsProvider.httpPort=7070"]);
     await elsewhere.use();
     assert.ok((await elsewhere.scrape(1, 7070)).has("bytes_received_count"));

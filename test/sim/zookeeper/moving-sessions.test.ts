@@ -67,8 +67,8 @@ async function ensemble() {
   return { runtime, leader, one, other, inWorld };
 }
 
-describe("a session that moves", () => {
-  it("is refused through the server that it has left, whichever way it went", async () => {
+describe("a session that moves to another server", () => {
+  it("gets SessionMoved from its old server, whether that is a leader or a follower", async () => {
     const { runtime, leader, one, other, inWorld } = await ensemble();
     const ways: readonly (readonly [Member, Member])[] = [
       [one, other],
@@ -87,7 +87,7 @@ describe("a session that moves", () => {
     }
   });
 
-  it("is not opened with another's password, nor after its end", async () => {
+  it("cannot be resumed with a wrong password, nor after it is closed", async () => {
     const { runtime, one, other, inWorld } = await ensemble();
     const session = await inWorld(connect(runtime, one, null));
     assert.ok(session);

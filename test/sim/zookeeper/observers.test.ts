@@ -21,7 +21,7 @@ async function observed(seed: number) {
 }
 
 describe("an ensemble with observers", () => {
-  it("takes writes through them, and they follow every leader", async () => {
+  it("accepts writes through an observer, also after the leader changes", async () => {
     const { world, ensemble, client, observer } = await observed(1);
     assert.equal(observer.server?.role?.mode, "observer");
     await world.finish(client.create("/a", Buffer.from("1")), { what: "a write", deadlineMs: 3000 });
@@ -43,7 +43,7 @@ describe("an ensemble with observers", () => {
     }
   });
 
-  it("tells through the leader who they are and what passed", async () => {
+  it("lists the observers and their statistics in the leader's admin command, and resets the statistics", async () => {
     const { world, ensemble, client } = await observed(3);
     const ask = async (name: string) => {
       const server = ensemble.leader?.server;
@@ -66,7 +66,7 @@ describe("an ensemble with observers", () => {
     assert.deepEqual(ofFollower, { synced_observers: 0, observers: [], command: "observers", error: null });
   });
 
-  it("does not count them for a majority", async () => {
+  it("does not count observers towards a quorum", async () => {
     const { world, ensemble } = await observed(2);
     for (const member of ensemble.members.slice(0, 2)) ensemble.kill(member);
     await world.until(() => ensemble.serving.length === 0, { what: "nobody serves any more", deadlineMs: 10_000 });

@@ -8,7 +8,7 @@ const seedsMax = 60;
 
 describe("an ensemble with a planted bug", () => {
   for (const { name, options } of plantedBugs) {
-    it(`that ${name} is found out`, async () => {
+    it(`that ${name} is detected by some seed`, async () => {
       for (let seed = 1; seed <= seedsMax; seed++) {
         const { violations } = await runSeed(seed, options);
         if (violations.length > 0) return;

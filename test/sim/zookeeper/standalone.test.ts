@@ -148,7 +148,7 @@ describe("a standalone server", () => {
     for (const seed of seeds({ smoke: 15 })) assert.deepEqual(await runSeed(seed), [], `seed ${seed}`);
   });
 
-  it("would be caught if it acknowledged before the disk has it", async () => {
+  it("is caught losing writes by the crash test when forceSync=no", async () => {
     const verdict = async (seed: number): Promise<string[]> => {
       try {
         return await runSeed(seed, "forceSync=no");
@@ -162,7 +162,7 @@ describe("a standalone server", () => {
     assert.ok(caught, "ten seeds noticed nothing");
   });
 
-  it("keeps ephemeral nodes through a crash for as long as their session may live, and no longer", async () => {
+  it("keeps ephemeral nodes after a crash until their session times out, and no longer", async () => {
     const zk = new Standalone(1);
     const { world } = zk;
     zk.start();
@@ -201,7 +201,7 @@ describe("a standalone server", () => {
 });
 
 describe("a disk that fills up", () => {
-  it("stops the server with the reason, and costs nothing that was acknowledged", async () => {
+  it("stops the server with SL-ZK-DISK-FULL, and loses no acknowledged write", async () => {
     const world = new SimulatedWorld({ seed: 5, logLevel: "error", profile: { disk: { capacityBytes: 200 * 4096 } } });
     let failure: unknown = null;
     const server = world.start({

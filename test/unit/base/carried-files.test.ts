@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { filesOf, joinFiles } from "../../../src/base/runtime/real/carried-files.ts";
 
-it("gives back the files that were joined, in their order", () => {
+it("files that are joined for the executable are read back unchanged and in order", () => {
   const files = new Map([
     ["b/汉字.md", Buffer.from("汉字\n\n")],
     ["7", Buffer.alloc(0)],

@@ -68,8 +68,8 @@ function play(script: readonly Step[]) {
   return { file, model, durable, since };
 }
 
-describe("file on a simulated disk", () => {
-  it("reads as what was written", () => {
+describe("a file on a simulated disk", () => {
+  it("reads back what was written", () => {
     fc.assert(
       fc.property(steps, (script) => {
         const { file, model } = play(script);
@@ -78,7 +78,7 @@ describe("file on a simulated disk", () => {
     );
   });
 
-  it("goes back to what was synced when a disk keeps nothing else", () => {
+  it("reverts to its synced contents after a power cut that drops all unsynced writes", () => {
     fc.assert(
       fc.property(steps, (script) => {
         const { file, durable } = play(script);
@@ -88,7 +88,7 @@ describe("file on a simulated disk", () => {
     );
   });
 
-  it("keeps, loses, cuts and scatters what was not synced, each for some seed", () => {
+  it("keeps, loses, tears or scatters unsynced writes in a power cut, depending on the seed", () => {
     const fates = new Set<string>();
     for (let seed = 0; seed < 60; seed++) {
       const { file, durable, since } = play([
@@ -108,7 +108,7 @@ describe("file on a simulated disk", () => {
       assert.ok(fates.has(fate), [...fates].join());
   });
 
-  it("takes no memory for what was never written", () => {
+  it("allocates no memory for ranges that were never written", () => {
     const file = new DiskFile("1", 0);
     file.truncate(64 * 1024 * 1024);
     file.write(new Uint8Array(1), 64 * 1024 * 1024 - 1);

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { readEnvironment } from "../../../src/base/runtime/real/environment.ts";
 
 describe("environment", () => {
-  it("has defaults, and takes no value that it does not know", () => {
+  it("uses defaults for missing and unknown values", () => {
     const { inherited, ...rest } = readEnvironment({
       PATH: "/bin",
       STORM_LAB_LOG_LEVEL: "loud",
@@ -19,19 +19,19 @@ describe("environment", () => {
     assert.deepEqual([logLevel, logFormat, lifeline], ["debug", "json", "pipe"]);
   });
 
-  it("knows of network faults only with both their file and its own node", () => {
+  it("enables network faults only when both the faults file and the node are set", () => {
     assert.equal(readEnvironment({ STORM_LAB_FAULTS: "/f.json" }).faults, null);
     const { faults } = readEnvironment({ STORM_LAB_FAULTS: "/f.json", STORM_LAB_NODE: "node2" });
     assert.deepEqual(faults, { file: "/f.json", node: "node2" });
   });
 
-  it("does not hand this process's own ties to its children", () => {
+  it("does not pass this process's lifeline, IPC channel and malloc setting on to child processes", () => {
     const ties = { STORM_LAB_LIFELINE: "channel", NODE_CHANNEL_FD: "3", MALLOC_ARENA_MAX: "1" };
     assert.deepEqual(readEnvironment({ ...ties, HOME: "/home" }).inherited, { HOME: "/home" });
     assert.deepEqual(readEnvironment({ MALLOC_ARENA_MAX: "4" }).inherited, { MALLOC_ARENA_MAX: "4" });
   });
 
-  it("gives children no secret of this program, and those of others", () => {
+  it("hides storm-lab's own secrets from child processes, and passes other variables on", () => {
     const others = { DB_PASSWORD: "x", STORM_LAB_HOME: "/home" };
     assert.deepEqual(readEnvironment({ ...others, STORM_LAB_SSH_PASSWORD: "x" }).inherited, others);
   });

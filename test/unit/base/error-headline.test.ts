@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { errorHeadline } from "../../../src/base/index.ts";
 
-it("tells an error in one line: its first, or what a component's process has said within a Java exception", () => {
+it("an error's headline is its first line, or the component's own error inside a Java exception", () => {
   const said = `component "spout" (task 4) threw Error: ENOENT: no such file or directory, open '/no'`;
   const java = [
     "java.lang.RuntimeException: pid:20209, name:spout exitCode:11, errorString: ",

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { EventHeap, type SimulatedEvent } from "../../../src/base/runtime/simulated/event-heap.ts";
 
 describe("event heap", () => {
-  it("gives events by time, then by order of planning, without the cancelled", () => {
+  it("pops events by time, then by insertion order, and skips cancelled ones", () => {
     const plan = fc.array(fc.record({ timeUs: fc.integer({ min: 0, max: 20 }), cancelled: fc.boolean() }), {
       maxLength: 3000,
     });

@@ -14,8 +14,8 @@ function framed(bodies: readonly Uint8Array[]): Buffer {
   );
 }
 
-describe("a cutter of frames", () => {
-  it("gives the frames that were sent, however the bytes arrive", () => {
+describe("a frame decoder", () => {
+  it("returns the frames that were sent, however the bytes are split", () => {
     const bodies = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 8 });
     const cuts = fc.array(fc.nat({ max: 400 }), { maxLength: 12 });
     fc.assert(
@@ -35,7 +35,7 @@ describe("a cutter of frames", () => {
     );
   });
 
-  it("refuses an empty frame where its protocol has none", () => {
+  it("rejects an empty frame when a minimum length is set", () => {
     assert.equal(
       new FrameCutter(40).cut(Buffer.alloc(4), () => {}),
       true,
@@ -46,7 +46,7 @@ describe("a cutter of frames", () => {
     );
   });
 
-  it("refuses a length that no frame has", () => {
+  it("rejects a frame length that is negative or above the limit", () => {
     for (const length of [-1, 41, 0x7fffffff]) {
       const bytes = Buffer.alloc(4);
       bytes.writeInt32BE(length);

@@ -13,7 +13,7 @@ function logged(level: LogLevel | undefined, write: (log: ReturnType<typeof crea
 }
 
 describe("log", () => {
-  it("drops what is below the level", () => {
+  it("drops messages below its level", () => {
     const all = (log: ReturnType<typeof createLog>) => {
       log.write("trace", "a");
       log.debug("b");
@@ -41,7 +41,7 @@ describe("log", () => {
     );
   });
 
-  it("is one line for people, whatever the values", () => {
+  it("formats a plain-text entry as one line, whatever its values", () => {
     const [line] = logged("info", (log) =>
       log.warn("Two\nlines", {
         topology: "wc",
@@ -58,7 +58,7 @@ describe("log", () => {
     );
   });
 
-  it("is one JSON object for programs, whose own keys no field can take", () => {
+  it("formats a JSON entry as one object, and renames fields that collide with its own keys", () => {
     const [line] = logged("info", (log) =>
       log.info("started", { port: 6627, level: "field", error: new Error("why"), big: 1n }),
     );

@@ -18,7 +18,7 @@ function heard(pipe: Pipe): Promise<string> {
   return new Promise((resolve) => pipe.handle({ data: (bytes) => resolve(Buffer.from(bytes).toString()), close() {} }));
 }
 
-describe("pipes to a child that talks", () => {
+describe("pipes to a child process", () => {
   const { PATH, TMPDIR } = process.env;
   let directory: Awaited<ReturnType<typeof temporaryDirectory>>;
 
@@ -40,7 +40,7 @@ describe("pipes to a child that talks", () => {
     ["of the system", PATH],
     ["of Node where there is no mkfifo", "/no/such/folder"],
   ] as const)
-    it(`are those ${name}`, async () => {
+    it(`carry data both ways when they are those ${name}`, async () => {
       process.env.PATH = path;
       const child = await processes.spawn(repeat);
       const pipe = child.pipe ?? assert.fail("it has a pipe");
@@ -51,14 +51,14 @@ describe("pipes to a child that talks", () => {
       assert.deepEqual(await child.exited, { code: 0, signal: null });
     });
 
-  it("wake one that lets this process go first", async () => {
+  it("lead to a child that runs at a lower priority than this process", async () => {
     const child = await processes.spawn(repeat);
     assert.equal(os.getPriority(child.pid), os.getPriority() + 2);
     child.signal("SIGKILL");
     assert.deepEqual(await child.exited, { code: null, signal: "SIGKILL" });
   });
 
-  it("are closed again when there is no such program, and no file stays", { skip: notLinux }, async () => {
+  it("are closed and leave no file when the program does not exist", { skip: notLinux }, async () => {
     await assert.rejects(processes.spawn({ ...repeat, program: "/no/such/program" }), { code: "SL-PROCESS-SPAWN" });
     const open = await readdir("/proc/self/fd");
     const files = await Promise.all(open.map((name) => readlink(`/proc/self/fd/${name}`).catch(() => "closed since")));

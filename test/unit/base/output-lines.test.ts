@@ -16,7 +16,7 @@ async function linesOf(chunks: readonly Uint8Array[]): Promise<string[]> {
 }
 
 describe("output lines", () => {
-  it("are the same however the bytes are cut", async () => {
+  it("are the same however the bytes are split", async () => {
     const text = "one\r\ntwo 两\n\nthree\nno end";
     const bytes = new TextEncoder().encode(text);
     await fc.assert(
@@ -34,7 +34,7 @@ describe("output lines", () => {
     );
   });
 
-  it("come in pieces when there is no end of the line in sight", async () => {
+  it("are split into pieces of at most 1 MiB when no newline arrives", async () => {
     const lines = await linesOf([new Uint8Array(2_500_000).fill(97)]);
     assert.ok(lines.length >= 2 && lines.every((line) => line.length <= 1 << 20), `${lines.length}`);
     assert.equal(lines.join("").length, 2_500_000);

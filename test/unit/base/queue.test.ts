@@ -19,7 +19,7 @@ describe("bounded queue", () => {
     assert.deepEqual([queue.shift(), queue.shift(), queue.shift(), queue.shift()], [2, 3, 5, undefined]);
   });
 
-  it("does what a list with a limit does", () => {
+  it("behaves like an array with a size limit, for any sequence of operations", () => {
     const steps = fc.array(fc.oneof(fc.integer({ min: 0, max: 1000 }), fc.constant("shift"), fc.constant("clear")), {
       maxLength: 400,
     });
@@ -43,7 +43,7 @@ describe("bounded queue", () => {
     );
   });
 
-  it("refuses a capacity that is no number of items", () => {
+  it("rejects a capacity that is not a positive integer", () => {
     for (const capacity of [0, -1, 1.5, Number.NaN, Number.POSITIVE_INFINITY]) {
       assert.throws(() => new BoundedQueue(capacity), RangeError);
     }

@@ -24,7 +24,7 @@ describe("seeded random", () => {
     assert.deepEqual(draw(new SeededRandom(1), 4), [2426824002, 1546637641, 287136773, 1498356635]);
   });
 
-  it("spreads evenly", () => {
+  it("is uniformly distributed", () => {
     const random = new SeededRandom(42);
     const buckets = new Array<number>(16).fill(0);
     for (let i = 0; i < 160_000; i++) buckets[random.below(16)]! += 1;
@@ -34,7 +34,7 @@ describe("seeded random", () => {
     assert.ok(Math.abs(ones - 40_004) < 1000, String(ones));
   });
 
-  it("keeps to its bounds", () => {
+  it("stays within the requested bounds", () => {
     const random = new SeededRandom(3);
     for (let i = 0; i < 10_000; i++) {
       const between = random.between(-2, 3);

@@ -11,7 +11,7 @@ describe("real runtime", () => {
     level: "warn",
   });
 
-  it("says in words that it was given no links", async () => {
+  it("throws SL-LINKS-ABSENT when it was created without links", async () => {
     await assert.rejects(
       runtime.links.pull("tcp://127.0.0.1:0", () => {}),
       { code: "SL-LINKS-ABSENT" },
@@ -19,17 +19,17 @@ describe("real runtime", () => {
     assert.throws(() => runtime.links.push("tcp://127.0.0.1:1"), { code: "SL-LINKS-ABSENT" });
   });
 
-  it("cannot start itself again without a command", async () => {
+  it("rejects spawning storm-lab when it has no command for itself", async () => {
     await assert.rejects(runtime.processes.spawn({ program: "storm-lab", args: [] }), { code: "SL-PROCESS-SPAWN" });
   });
 
-  it("says which output could not be opened before anything is started", async () => {
+  it("rejects a spawn whose output file cannot be opened", async () => {
     const output = { stdout: "/no/such/folder/out", stderr: "/no/such/folder/err" };
     const spawned = runtime.processes.spawn({ program: process.execPath, args: ["--version"], output });
     await assert.rejects(spawned, { code: "SL-PROCESS-SPAWN", message: /ENOENT/ });
   });
 
-  it("logs under its name from its level on", () => {
+  it("logs under its name, at its level and above", () => {
     runtime.log.info("not heard");
     runtime.log.warn("heard", { port: 1 });
     assert.deepEqual(
@@ -38,7 +38,7 @@ describe("real runtime", () => {
     );
   });
 
-  it("knows which processes live", () => {
+  it("reports whether a process is alive", () => {
     assert.equal(runtime.processes.alive(process.pid), true);
     assert.equal(runtime.processes.alive(2 ** 22 + 1), false);
     assert.equal(runtime.processes.parentChannel(), null);

@@ -6,7 +6,7 @@ import { openRotatingFile } from "../../../src/base/index.ts";
 import { temporaryDirectory } from "../../kit/index.ts";
 
 describe("a rotating file", () => {
-  it("keeps whole lines in files of bounded size, the newest under its own name, and so many of them", async () => {
+  it("keeps complete lines in a bounded number of files of bounded size, the newest under its own name", async () => {
     await using folder = await temporaryDirectory();
     const path = join(folder.path, "logs", "worker.log");
     const file = openRotatingFile({ path, bytesMax: 100, keptMax: 3 });
@@ -24,7 +24,7 @@ describe("a rotating file", () => {
     assert.ok(kept.length >= 3 * 5);
   });
 
-  it("goes on where another process has ended, and takes a line that is longer than a file", async () => {
+  it("appends to an existing file, and accepts a line that is longer than the size limit", async () => {
     await using folder = await temporaryDirectory();
     const path = join(folder.path, "worker.log");
     const first = openRotatingFile({ path, bytesMax: 60, keptMax: 1 });
@@ -38,7 +38,7 @@ describe("a rotating file", () => {
     second.close();
   });
 
-  it("loses what cannot be written and says how much", async () => {
+  it("drops lines that cannot be written, and later reports how many", async () => {
     await using folder = await temporaryDirectory();
     const path = join(folder.path, "logs", "worker.log");
     const file = openRotatingFile({ path, bytesMax: 20, keptMax: 1 });

@@ -20,7 +20,7 @@ function observe(steps: readonly (() => void)[], done: () => number): Promise<nu
   });
 }
 
-describe("repeatSettled", () => {
+describe("a loop that settles promises between steps", () => {
   it("lets every promise settle before the next step, however long the chain", async () => {
     let done = 0;
     const chain = (length: number) => async () => {
@@ -53,7 +53,7 @@ describe("repeatSettled", () => {
     assert.deepEqual(seen, [63, 64]);
   });
 
-  it("lets the event loop have its turn in a long run", async () => {
+  it("yields to the event loop during a long run", async () => {
     let steps = 0;
     let immediateAt = 0;
     setImmediate(() => {

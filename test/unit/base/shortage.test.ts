@@ -16,7 +16,7 @@ const program = `
   for (const file of open) await file.close();
   console.log(JSON.stringify({ told, codes, is: processes.identity(process.pid) !== null }));`;
 
-it("a process without a file left says so once, and takes nobody for dead", {
+it("a process that is out of file descriptors reports it once, and does not take a live process for dead", {
   skip: process.platform !== "linux",
 }, async () => {
   const words = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];

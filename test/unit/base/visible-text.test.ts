@@ -8,7 +8,7 @@ const esc = "\u001b";
 /** The characters that control a terminal, except ESC [ … m and tabs. */
 const steering = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/u;
 
-describe("a text of others", () => {
+describe("untrusted text", () => {
   const texts: ReadonlyArray<readonly [text: string, shown: string]> = [
     ["plain, 道可道, 👩‍🚀, é", "plain, 道可道, 👩‍🚀, é"],
     [`${esc}[31mred${esc}[2J`, String.raw`\x1b[31mred\x1b[2J`],
@@ -18,7 +18,7 @@ describe("a text of others", () => {
   ];
   for (const [text, shown] of texts) it(`is shown as ${shown}`, () => assert.equal(visibleText(text), shown));
 
-  it("never steers, whatever it is", () => {
+  it("never reaches the terminal with control characters other than colours and tabs", () => {
     const text = fc.string({ unit: "binary" });
     fc.assert(fc.property(text, (any) => !steering.test(visibleText(any))));
     fc.assert(
@@ -31,7 +31,7 @@ describe("a text of others", () => {
 });
 
 describe("a line that a program printed", () => {
-  it("keeps its tabs and its colours, which end with it", () => {
+  it("keeps its tabs and colours, and resets the colours at its end", () => {
     assert.equal(visiblePrint("a\tb"), "a\tb");
     assert.equal(visiblePrint(`${esc}[1;31mred${esc}[m!`), `${esc}[1;31mred${esc}[m!${esc}[0m`);
     assert.equal(visiblePrint(`${esc}[2Jgone${esc}[31m`), `\\x1b[2Jgone${esc}[31m${esc}[0m`);

@@ -8,8 +8,8 @@ const ready = `041a05${Buffer.from("READY").toString("hex")}0b${Buffer.from("Soc
 const parts = ["00036f6e65", "010161", "01026262", `02000000000000012c${"63".repeat(300)}`, "0003656e64"];
 const bytes = Buffer.from([greeting, ready, ...parts].join(""), "hex");
 
-describe("what a peer sends over ZeroMQ's protocol", () => {
-  it("is followed however it is cut, and only a message that has not ended is held", () => {
+describe("the meter of incoming ZeroMQ traffic", () => {
+  it("parses bytes however they are split, and counts only an incomplete message as buffered", () => {
     for (const step of [1, 2, 7, 64, 100, bytes.length]) {
       const meter = new ZeromqMeter(600);
       for (let at = 0; at < bytes.length; at += step) assert.equal(meter.take(bytes.subarray(at, at + step)), null);
@@ -20,11 +20,11 @@ describe("what a peer sends over ZeroMQ's protocol", () => {
     assert.equal(meter.heldBytes, 64 + 1 + 64 + 2);
   });
 
-  it("is too much when all parts of a message together are", () => {
+  it("rejects a multipart message whose parts together exceed the limit", () => {
     assert.match(new ZeromqMeter(400).take(bytes) ?? "", /sends a message of more than 400 bytes/);
   });
 
-  it("is refused when it is something else", () => {
+  it("rejects bytes of another protocol", () => {
     for (const other of ["GET / HTTP/1.1\r\n\r\n", "\xff\0\0\0\0\0\0\0\x01\x7f\x01"])
       assert.match(new ZeromqMeter(400).take(Buffer.from(other, "latin1")) ?? "", /does not speak ZeroMQ's protocol/);
   });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { judge } from "../../../bench/check/judge.ts";
 
-describe("the check for lost speed", () => {
+describe("the performance regression check", () => {
   it("fails when three pairs are below 0.9 of the baseline, and prints each ratio", () => {
     assert.deepEqual(judge("codec", [0.89, 1.02, 0.85, 0.88]), {
       passed: false,
@@ -19,7 +19,7 @@ describe("the check for lost speed", () => {
     assert.equal(judge("codec", [1, 1, 0.8, 0.8]), undefined);
   });
 
-  it("fails when a side has done nothing", () => {
+  it("fails when the ratios are NaN, infinite or zero", () => {
     assert.equal(judge("codec", [Number.NaN, Number.POSITIVE_INFINITY, 0])?.passed, false);
   });
 });

@@ -20,7 +20,7 @@ function worker(pssMb: number, cores: number): Entry["processes"] {
 }
 
 describe("the comparison with Apache Storm", () => {
-  it("shows medians, spreads and the ratio of medians, and holds it to the goal", () => {
+  it("shows medians, ranges and the ratio of medians, and marks whether the goal is met", () => {
     const lines = [
       { name: "words", figure: "1000/s", goal: { sign: "≥", ratio: 3 } },
       { name: "words", figure: "1000/s", goal: { sign: "≥", ratio: 3.1 } },
@@ -32,7 +32,7 @@ describe("the comparison with Apache Storm", () => {
     assert.match(oneSided, /p99 ms +– +8 \(8–8\) +– +– +–$/);
   });
 
-  it("adds up the processes of a kind", () => {
+  it("sums the costs of the processes of one role", () => {
     assert.match(costs(["words"], entries), /\nwords +worker +50 +1\.00 +300 +1\.75$/);
   });
 
@@ -46,8 +46,8 @@ describe("the comparison with Apache Storm", () => {
   });
 });
 
-describe("buckets of latencies", () => {
-  it("find a quantile again to 3 %, from what came between two readings", () => {
+describe("latency buckets", () => {
+  it("give a quantile within 3 % for the samples between two readings", () => {
     const before = { [bucketOf(0.01)]: 1000 };
     for (const ms of [0.0015, 0.2, 7.3, 900]) {
       const after = { ...before, [bucketOf(ms)]: 90, [bucketOf(5000)]: 10 };
@@ -56,7 +56,7 @@ describe("buckets of latencies", () => {
     }
   });
 
-  it("know nothing of nothing", () => {
+  it("give NaN as the quantile of no samples", () => {
     assert.ok(Number.isNaN(quantileMs([], 0.5)));
   });
 });

@@ -9,7 +9,7 @@ import {
 } from "../../../bench/peer/worker-processes.ts";
 import { startProcess } from "../../kit/index.ts";
 
-describe("a measured worker that has ended", () => {
+describe("a measured worker that has exited", () => {
   it("is named with its role, pid and topology, and signals to it do not throw", async () => {
     await using child = startProcess("sleep", ["600"]);
     const workers = [{ role: "worker", pid: child.pid }];
@@ -22,7 +22,7 @@ describe("a measured worker that has ended", () => {
     });
   });
 
-  it("makes its case run again, three times at most", async () => {
+  it("causes a retry of its case, with three attempts at most", async () => {
     const printed: string[] = [];
     const measureAfter = (failures: number) => async () => {
       if (failures-- > 0) throw new WorkerEndedError("it has ended");
@@ -33,7 +33,7 @@ describe("a measured worker that has ended", () => {
     assert.equal(await repeatIfWorkerEnds("words", measureAfter(3), () => {}), undefined);
   });
 
-  it("is the only error after which a case runs again", async () => {
+  it("is the only error after which a case is retried", async () => {
     const measure = () => Promise.reject(new Error("no Java"));
     await assert.rejects(repeatIfWorkerEnds("words", measure, assert.fail), /no Java/);
   });

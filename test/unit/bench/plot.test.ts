@@ -18,13 +18,13 @@ function dotsOf(svg: string): number[][] {
 }
 
 describe("a plot", () => {
-  it("shows what grows in proportion as a straight line that rises", () => {
+  it("shows proportional growth as a rising straight line", () => {
     const [[x1 = 0, y1 = 0] = [], [x2 = 0, y2 = 0] = [], [x3 = 0, y3 = 0] = []] = dotsOf(plot("workers", [costs]));
     assert.ok(x1 < x2 && x2 < x3 && y1 > y2 && y2 > y3, "to the right and up");
     assert.ok(Math.abs((y2 - y1) / (x2 - x1) - (y3 - y2) / (x3 - x2)) < 0.01, "equally steep");
   });
 
-  it("shows a cliff as a bend", () => {
+  it("shows a sudden rise as a bend", () => {
     const points = [
       [1, 20],
       [10, 200],
@@ -34,7 +34,7 @@ describe("a plot", () => {
     assert.ok(y2 - y3 > 1.9 * (y1 - y2));
   });
 
-  it("names what grows, each figure with its unit, and the values on both axes", () => {
+  it("labels the variable, each metric with its unit, and the values on both axes", () => {
     const svg = plot("bolts & spouts", [
       costs,
       {
@@ -50,7 +50,7 @@ describe("a plot", () => {
       assert.ok(texts.includes(text), `${text} among ${texts.join(" | ")}`);
   });
 
-  it("stays inside its frame when all values are one", () => {
+  it("stays inside its frame when it has a single point", () => {
     const dots = dotsOf(plot("workers", [{ title: "ms", points: [[1, 10]] }]));
     assert.equal(dots.length, 1);
     for (const place of dots.flat()) assert.ok(place > 0 && place < 250);

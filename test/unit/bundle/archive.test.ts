@@ -14,7 +14,7 @@ const contents: readonly (readonly [string, string])[] = [
 ];
 
 describe("a bundle", () => {
-  it("gives back what was put in, long names and executables too", () => {
+  it("unpacks to the files that were packed, including long names and executables", () => {
     const files = checkedFiles("b.tar.gz", bundle(contents));
     assert.deepEqual(
       files.slice(0, -1).map(({ path, bytes }) => [path, Buffer.from(bytes).toString()]),
@@ -26,7 +26,7 @@ describe("a bundle", () => {
     );
   });
 
-  it("is refused when it was cut off, wherever", () => {
+  it("is refused when it is truncated at any point", () => {
     const whole = bundle(contents);
     for (const length of [0, 10, whole.length >> 1, whole.length - 1])
       refused(whole.subarray(0, length), /not a complete gzip file/);

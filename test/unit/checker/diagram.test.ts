@@ -17,7 +17,7 @@ const run: Run = {
 };
 
 describe("the diagram of a run", () => {
-  it("has arrows, crosses, a gap while a process is dead, and the broken promise", () => {
+  it("shows messages, lost messages, a gap while a process is dead, and the violated invariant", () => {
     assert.deepEqual(diagram(run, "no loss", "en").flat().map(plainDiagram), [
       "    a     b     c",
       "  1  +---------->|    one",
@@ -38,7 +38,7 @@ describe("the diagram of a run", () => {
     }
   });
 
-  it("keeps a student's texts from being read as SVG", () => {
+  it("escapes a student's text in SVG", () => {
     assert.match(picture(run, "no loss", "en"), /<title>a &#60;b&#62; &#38; /);
     assert.doesNotMatch(picture(run, "<b>", "en"), /<b>/);
   });

@@ -31,8 +31,8 @@ function events(from: number, list: readonly unknown[], more: object = {}) {
   return { ...me, ask: "events", nowMs: Date.UTC(2026, 0, 1), log: "a", from, events: list, note: 0, ...more };
 }
 
-describe("a class that is asked", () => {
-  it("takes each event once, in order, however often and however torn they come", () =>
+describe("the class server", () => {
+  it("stores each event once and in order, despite repeated batches and gaps", () =>
     withClass(async (ask, book) => {
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).said, "welcome");
       assert.equal((await ask(events(0, [event]))).next, 1);
@@ -44,7 +44,7 @@ describe("a class that is asked", () => {
       assert.equal(student?.progress.labs.get("five-minutes")?.folder, "", "folders are not kept");
     }));
 
-  it("lets nobody write in another's row, or take another's name", () =>
+  it("refuses a request with a wrong key, and a name that another student has", () =>
     withClass(async (ask, book) => {
       await ask({ ...me, ask: "join", name: "Anna" });
       const thief = { ...me, key: "guess" };
@@ -60,7 +60,7 @@ describe("a class that is asked", () => {
       assert.equal(book.student(me.id)?.next, 0);
     }));
 
-  it("answers garbage shortly, and keeps nothing of it", () =>
+  it("refuses malformed requests, escapes names, and stores no oversized events", () =>
     withClass(async (ask, book) => {
       const garbage = [
         "",
@@ -88,7 +88,7 @@ describe("a class that is asked", () => {
       assert.ok((await book.linesOf(me.id)).join("\n").length < 2000);
     }));
 
-  it("has room for so many and no more", () =>
+  it("refuses to admit more than the maximum number of students", () =>
     withClass(async (ask) => {
       for (let number = 0; number <= studentsMax; number++) {
         const id = number.toString(16).padStart(16, "0");
@@ -97,7 +97,7 @@ describe("a class that is asked", () => {
       }
     }));
 
-  it("does not let one machine take every row", () =>
+  it("limits the number of students from one address", () =>
     withClass(async (ask, book) => {
       const studentsPerAddress = 60;
       for (let number = 0; number <= studentsPerAddress; number++) {
@@ -110,7 +110,7 @@ describe("a class that is asked", () => {
       assert.equal(book.student(me.id)?.from, "10.0.0.3");
     }));
 
-  it("shows all that it keeps of a student, and deletes it", () =>
+  it("returns all stored data of a student, and deletes it on request", () =>
     withClass(async (ask, book) => {
       await ask({ ...me, ask: "join", name: "Anna" });
       await ask(
@@ -131,7 +131,7 @@ describe("a class that is asked", () => {
       assert.deepEqual(await book.linesOf(me.id), []);
     }));
 
-  it("tells what the teacher said, once, with its age; a removed row does not come back", () =>
+  it("delivers each of the teacher's messages once, with its age, and refuses a removed student", () =>
     withClass(async (ask, book) => {
       await book.say({ kind: "text", text: "before" });
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).note, 1);

@@ -4,7 +4,7 @@ import { answersOf } from "../../../labs/class/answers.ts";
 import { ClassBook } from "../../../labs/class/index.ts";
 import { pause, SimulatedWorld } from "../../../src/base/index.ts";
 
-it("a class marks a machine that falls silent, until its own student is heard again", async () => {
+it("the class server marks a student as silent until a request with that student's key arrives", async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "teacher" });
   const lesson = async (): Promise<void> => {

@@ -36,7 +36,7 @@ function cellsOf(minute: number): Record<string, string> {
   return Object.fromEntries(boardAt(minute).rows.map(({ student, cells }) => [student.name, cells.join(" ")]));
 }
 
-describe("the board of a class", () => {
+describe("the class board", () => {
   it("has a cell for each step of each student", () => {
     assert.deepEqual(cellsOf(6), {
       Anna: "done working new",
@@ -46,21 +46,21 @@ describe("the board of a class", () => {
     });
   });
 
-  it("calls stuck who is at a step for longer than that", () => {
+  it("marks a student as stuck after the time limit at one step", () => {
     assert.equal(cellsOf(7).Anna, "done working new");
     assert.equal(cellsOf(8).Anna, "done stuck new");
     assert.equal(boardAt(8).stuck, 1);
     assert.equal(boardAt(20).stuck, 2);
   });
 
-  it("puts who needs help first, who has finished last", () => {
+  it("sorts stuck students first and finished ones last, or by name or by steps", () => {
     const names = (order: BoardOrder) => boardAt(8, order).rows.map(({ student }) => student.name);
     assert.deepEqual(names("stuck"), ["Anna", "Bob", "Dan", "Cleo"]);
     assert.deepEqual(names("name"), ["Anna", "Bob", "Cleo", "Dan"]);
     assert.deepEqual(names("steps"), ["Dan", "Anna", "Bob", "Cleo"]);
   });
 
-  it("says whom to visit: who has not begun, who does nothing, and whose machine is silent", () => {
+  it("flags students who have not begun, who are idle, or whose machine is silent", () => {
     const all = [
       ...students,
       { ...dan, name: "Eve", progress: noProgress },
@@ -83,14 +83,14 @@ describe("the board of a class", () => {
     ]);
   });
 
-  it("counts who is at each step, and how long a step took", () => {
+  it("counts the students at each step, and gives each step's median duration", () => {
     const { histogram, medianMs, finished } = boardAt(8);
     assert.deepEqual(histogram, [0, 2, 0]);
     assert.deepEqual(medianMs, [2 * minuteMs, minuteMs, minuteMs]);
     assert.equal(finished, 1);
   });
 
-  it("names the promise that a student's code breaks, until a check finds none", () => {
+  it("names the invariant that a student's code violates, until a check finds no violation", () => {
     const promises = new Map([["single", "one leader in an epoch"]]);
     const lab = { ...threeSteps, steps: threeSteps.steps.map((step) => ({ ...step, promises })) };
     const breaks = { v: 1, atMs: 0, lab: lab.id, ...checked("up", false), broken: "single" };
@@ -105,7 +105,7 @@ describe("the board of a class", () => {
     assert.deepEqual([1, 2, 3].map(brokenAfter), [null, "one leader in an epoch", null]);
   });
 
-  it("has what a check saw in both languages, without the student's home folder", () => {
+  it("shows a check's result in both languages, without the student's home folder", () => {
     const texts = { seen: "no /students/eva/zoo.cfg", seenZh: "没有 /students/eva/zoo.cfg" };
     const event = sharedEvent(
       { v: 1, atMs: 0, lab: threeSteps.id, ...checked("up", false), ...texts },
@@ -119,14 +119,14 @@ describe("the board of a class", () => {
     assert.deepEqual([row?.seen, row?.seenZh], ["no ~/zoo.cfg", "没有 ~/zoo.cfg"]);
   });
 
-  it("is of the lab that most are at", () => {
+  it("shows the lab that most students are working on", () => {
     const other = { ...threeSteps, id: "word-count", number: 2 };
     assert.equal(busiestLab(students, [other, threeSteps]).id, threeSteps.id);
     assert.equal(busiestLab([dan], [threeSteps, other]).id, other.id);
   });
 });
 
-describe("the class as a table", () => {
+describe("the CSV export of a class", () => {
   it("has a line for each step that was begun, safe for spreadsheets", () => {
     const rude = studentOf("=1+1", [
       [0, begun("up")],

@@ -28,13 +28,13 @@ function read(typed: string) {
   }
 }
 
-describe("the join word", () => {
-  it("is short in a home's or a school's network, and the same for ever", () => {
+describe("the join code", () => {
+  it("is short for private network addresses, and its encoding is stable", () => {
     assert.equal(word({ host: "192.168.1.20", port: usualPort }), "00H-8YY");
     assert.equal(word({ host: "10.1.2.3", port: usualPort }).length, "XXXX-XXXX".length);
   });
 
-  it("leads back to every address, however it is typed", () => {
+  it("decodes to its address, regardless of case, spaces and look-alike letters", () => {
     fc.assert(
       fc.property(meeting, (place) => {
         const spoken = word(place);
@@ -47,7 +47,7 @@ describe("the join word", () => {
     );
   });
 
-  it("is refused with any letter wrong, or two neighbours in the other's place", () => {
+  it("is rejected when one letter is wrong or two adjacent letters are swapped", () => {
     fc.assert(
       fc.property(meeting, fc.nat(), fc.constantFrom(..."0123456789ABCDEFGHJKMNPQRSTVWXYZ"), (place, at, letter) => {
         const letters = [...word(place).replaceAll("-", "")];
@@ -61,13 +61,13 @@ describe("the join word", () => {
     );
   });
 
-  it("may be an address instead", () => {
+  it("may be replaced by a host name or an address", () => {
     assert.deepEqual(read("192.168.1.20:7900"), { host: "192.168.1.20", port: 7900 });
     assert.deepEqual(read("teacher.local"), { host: "teacher.local", port: usualPort });
     for (const typed of ["", "hello", "K7Q", "K7Q-2X!"]) assert.equal(read(typed), undefined, typed);
   });
 
-  it("is there for IPv4 addresses only", () => {
+  it("exists for IPv4 addresses only", () => {
     for (const other of ["::1", "teacher.local", "1.2.3", "1.2.3.999"])
       assert.equal(joinWord({ host: other, port: usualPort }), null, other);
   });

@@ -5,7 +5,7 @@ import { projectFile } from "../../../provision/index.ts";
 import { artifactsOptions } from "../../../src/cli/commands/jar-options.ts";
 
 describe("--artifacts", () => {
-  it("names artifacts, and what shall not come along", () => {
+  it("parses Maven coordinates and their exclusions", () => {
     const text = "redis.clients:jedis:2.9.0, org.apache.kafka:kafka-clients:jar:test:1.0.0^org.slf4j:slf4j-api^log4j";
     assert.deepEqual(artifactsOptions({ artifacts: text }).artifacts, [
       { group: "redis.clients", artifact: "jedis", version: "2.9.0", without: [] },
@@ -27,7 +27,7 @@ describe("--artifacts", () => {
 });
 
 describe("--artifactRepositories", () => {
-  it("names places, whose addresses reach Maven as they are", () => {
+  it("parses repositories, and passes their URLs to Maven unchanged", () => {
     const { repositories } = artifactsOptions({ artifactRepositories: "ours^https://maven.example/all?a=1&b=2" });
     assert.deepEqual(repositories, [{ id: "ours", url: "https://maven.example/all?a=1&b=2" }]);
     const place = "<repository><id>ours</id><url>https://maven.example/all?a=1&amp;b=2</url></repository>";

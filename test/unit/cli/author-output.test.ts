@@ -19,8 +19,8 @@ release();
 console.log(JSON.stringify(seen));
 `;
 
-describe("printed lines", () => {
-  it("come line by line, characters whole, and the streams write again afterwards", async () => {
+describe("captured output of user code", () => {
+  it("arrives line by line with multi-byte characters intact, and the streams are restored afterwards", async () => {
     const args = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];
     await using child = startProcess(process.execPath, args, { cwd: new URL("../../..", import.meta.url).pathname });
     await child.assertExit(0, timeouts.response);

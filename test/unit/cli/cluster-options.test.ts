@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import { withClusterOptions } from "../../../src/cli/cluster-options.ts";
 import { commandTable } from "../../../src/cli/command-table.ts";
 
-describe("a hint", () => {
+describe("a command in a hint", () => {
   for (const [options, hint, expected] of [
     [{}, "storm-lab list   shows them", "storm-lab list   shows them"],
     [
@@ -24,7 +24,7 @@ describe("a hint", () => {
     ],
     [{ cluster: "two" }, "storm-lab start nimbus1 --cluster one", "storm-lab start nimbus1 --cluster one"],
   ] as const) {
-    it(`after ${JSON.stringify(options)} becomes ${expected}`, () => {
+    it(`with the options ${JSON.stringify(options)} becomes ${expected}`, () => {
       assert.equal(withClusterOptions(hint, options, commandTable), expected);
     });
   }

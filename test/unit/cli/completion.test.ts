@@ -12,35 +12,35 @@ function kindFor(...words: string[]): string | null {
   return completionOf(words, commandTable).kind;
 }
 
-describe("a word that is being typed", () => {
-  it("is a command at the beginning, and none that the program starts itself", () => {
+describe("shell completion", () => {
+  it("offers commands for the first argument, without internal ones", () => {
     assert.deepEqual(wordsFor("sub"), ["submit"]);
     assert.ok(wordsFor("").length > 30 && wordsFor("").includes("help"));
     assert.ok(!wordsFor("").includes("worker") && !wordsFor("").includes("complete"));
     assert.deepEqual(wordsFor("help", "rebal"), ["rebalance"]);
   });
 
-  it("is a command of a command, however deep", () => {
+  it("offers subcommands at any depth", () => {
     assert.deepEqual(wordsFor("zk", "w"), ["watch"]);
     assert.deepEqual(wordsFor("zookeeper", "ensemble", "st"), ["start", "stop", "status"]);
     assert.deepEqual(wordsFor("-o", "json", "zk", "w"), ["watch"]);
     assert.deepEqual(wordsFor("zk", "get", "w"), []);
   });
 
-  it("is an option of the command, of the one above it, or of all", () => {
+  it("offers the options of the command, of its parent, and the global ones", () => {
     assert.deepEqual(wordsFor("up", "--pa"), ["--pace"]);
     assert.deepEqual(wordsFor("zk", "ls", "--rec"), ["--recursive"]);
     assert.deepEqual(wordsFor("up", "--out"), ["--output"]);
     assert.deepEqual(wordsFor("up", "--", "--pa"), []);
   });
 
-  it("is one of the values that an option may have", () => {
+  it("offers the allowed values of an option", () => {
     assert.deepEqual(wordsFor("up", "--pace", ""), ["classroom", "storm"]);
     assert.deepEqual(wordsFor("up", "--pace", "=", "st"), ["storm"]);
     assert.deepEqual(wordsFor("status", "-o", "nd"), ["ndjson"]);
   });
 
-  it("may be the name of something that is there", () => {
+  it("detects when an argument names a topology, a process, a cluster, an error code or a file", () => {
     assert.equal(kindFor("kill", ""), "topology");
     assert.equal(kindFor("kill", "one", "-w", "0", ""), "topology");
     assert.equal(kindFor("kill", "one", "-w", ""), null);

@@ -8,8 +8,8 @@ class FakeProcess extends EventEmitter {
   readonly stdout: EventEmitter & { isTTY?: boolean } = new EventEmitter();
 }
 
-describe("an interruption", () => {
-  it("aborts at the first Ctrl-C and ends at the second", () => {
+describe("a command's signal handling", () => {
+  it("aborts at the first Ctrl-C and exits at the second", () => {
     const { emit, later, interruption, ends } = watched();
     assert.equal(interruption.exitCode, undefined);
     emit("SIGINT");
@@ -21,7 +21,7 @@ describe("an interruption", () => {
     assert.deepEqual(ends, [130]);
   });
 
-  it("takes what follows at once for an echo of the same press", () => {
+  it("treats SIGINTs in quick succession as one Ctrl-C", () => {
     const { emit, later, ends } = watched();
     emit("SIGINT");
     later(5);
@@ -31,7 +31,7 @@ describe("an interruption", () => {
     assert.deepEqual(ends, []);
   });
 
-  it("answers SIGTERM in the same way, with its own code", () => {
+  it("handles SIGTERM in the same way, with exit code 143", () => {
     const { emit, later, interruption, ends } = watched();
     emit("SIGTERM");
     assert.equal(interruption.signal.aborted, true);
@@ -41,7 +41,7 @@ describe("an interruption", () => {
     assert.deepEqual(ends, [143]);
   });
 
-  it("ends quietly and well when nobody reads any more", () => {
+  it("aborts with exit code 0 on EPIPE, and throws other errors of stdout", () => {
     const { process, interruption } = watched();
     process.stdout.emit("error", Object.assign(new Error("broken pipe"), { code: "EPIPE" }));
     assert.equal(interruption.signal.aborted, true);
@@ -52,7 +52,7 @@ describe("an interruption", () => {
     );
   });
 
-  it("outlives the terminal that it does not write to, as under nohup", () => {
+  it("handles SIGHUP only when stdout is not a terminal, as under nohup", () => {
     assert.equal(watched().process.listenerCount("SIGHUP"), 1);
     assert.equal(watched({ tty: true }).process.listenerCount("SIGHUP"), 0);
   });

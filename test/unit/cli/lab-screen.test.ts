@@ -53,7 +53,7 @@ function onDesk<Result>(work: (runtime: Runtime) => Promise<Result>): Promise<Re
 describe("the screen of a lab, after its step is done", () => {
   Object.assign(process.stdin, { setRawMode: () => {} });
 
-  it("answers each save of the student's code, once", async () => {
+  it("prints one check result for each save of the student's code", async () => {
     const saves = ["right", "wrong", "right again"];
     const [done = "", wrong = "", again = ""] = await onDesk((runtime) => answers(runtime, { promises: {} }, saves));
     assert.equal(done.split("✓ done").length, 2, done);
@@ -61,7 +61,7 @@ describe("the screen of a lab, after its step is done", () => {
     assert.match(again, /^[^✓]*✓ done: it is right again\nEnter next · q quit$/);
   });
 
-  it("does not check other steps again", async () => {
+  it("does not rerun the check on a save when the step has no invariants", async () => {
     const [, wrong] = await onDesk((runtime) => answers(runtime, {}, ["right", "wrong"]));
     assert.equal(wrong, "");
   });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
 
-describe("the last resort", () => {
+describe("the handler of uncaught errors", () => {
   const faults: [what: string, body: string, shown: string, exitCode?: number][] = [
     [
       "an exception that a command claims, and what comes after it",
@@ -40,7 +40,7 @@ describe("the last resort", () => {
     ],
   ];
   for (const [what, body, shown, exitCode = 7] of faults) {
-    it(`shows ${what}, and ends with its exit code`, async () => {
+    it(`reports ${what}, and exits with the right code`, async () => {
       await using dir = await temporaryDirectory();
       const resort = join(repositoryRoot, "src", "cli", "last-resort.ts");
       writeFileSync(

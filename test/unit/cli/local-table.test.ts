@@ -23,7 +23,7 @@ const flow = ["spout", "bolt"];
 const chinese = commandSay({ globals: { language: "zh" } });
 const draw = (columns: number) => componentTable(components, flow, () => 27, columns, chinese);
 
-describe("the table of local in Chinese", () => {
+describe("the table of storm-lab local in Chinese", () => {
   it("has no English", () => {
     assert.deepEqual(findEnglishWords([...draw(200), progressLine(components, flow, 3, chinese)].join("\n")), []);
   });

@@ -53,7 +53,7 @@ const table: readonly CommandSpec[] = [
   { name: "secret", summary: { en: "a role that the program starts itself", zh: "由程序自己启动" }, hidden: true, run },
 ];
 
-describe("the command line", () => {
+describe("the command-line parser", () => {
   it("finds the command, its arguments and options", async () => {
     const found = await parse("local", "-c", "a=1", "topology.ts", "--workers", "2", "--conf", "b=2");
     assert.equal(found?.spec.name, "local");
@@ -62,14 +62,14 @@ describe("the command line", () => {
     assert.deepEqual(found?.input.rest, []);
   });
 
-  it("leaves what the command does not know to it, in order, wherever known options stand", async () => {
+  it("passes unknown args on in order, wherever the known options are", async () => {
     const found = await parse("local", "t.ts", "--input", "text.txt", "--workers", "2", "--fast", "more");
     assert.deepEqual({ ...found?.input.args }, { file: "t.ts" });
     assert.equal(found?.input.options.workers, "2");
     assert.deepEqual(found?.input.rest, ["--input", "text.txt", "--fast", "more"]);
   });
 
-  it("leaves all behind the file to its program, except options that help names, in their long form", async () => {
+  it("passes the args after the file to the user's program, except the long options that help lists", async () => {
     const program = ["-verbose", "-count=5", "-w", "3", "-o", "json", "-h", "--paces", "a", "--work"];
     const found = await parse("local", "t.ts", ...program, "--pace=storm", "--workers", "2", "--ascii");
     assert.deepEqual(found?.input.rest, program);
@@ -84,7 +84,7 @@ describe("the command line", () => {
     });
   });
 
-  it("leaves options to whoever gets the other words, as they were written, wherever they stand", async () => {
+  it("passes options that are declared as forwarded on unchanged, wherever they are", async () => {
     for (const words of ["t.ts -f a -e --filter=b x", "-f a --workers 2 -e t.ts --filter=b x"]) {
       const found = await parse("local", ...words.split(" "));
       assert.deepEqual({ ...found?.input.args }, { file: "t.ts" });
@@ -95,14 +95,14 @@ describe("the command line", () => {
     assert.match(terminal.text, /--pace.*-f, --filter <file> +values.*-e, --env-filter +environment.*-h, --help/s);
   });
 
-  it("leaves everything after -- to the command, even its own options", async () => {
+  it("passes everything after -- on, even the command's own options", async () => {
     const found = await parse("local", "t.ts", "--", "--workers", "2", "--verbose");
     assert.equal(found?.input.options.workers, "1");
     assert.equal(found?.globals.verbose, false);
     assert.deepEqual(found?.input.rest, ["--workers", "2", "--verbose"]);
   });
 
-  it("leaves a line for another program as it is, and reads our options before it", async () => {
+  it("passes another program's command line on unchanged, and parses storm-lab's options before it", async () => {
     for (const words of [
       ["there", "node2", "df", "-h", "-o", "json"],
       ["--lang", "en", "there", "--cluster", "two", "-v", "node2", "df", "-h", "-o", "json"],
@@ -142,7 +142,7 @@ describe("the command line", () => {
     });
   });
 
-  it("goes down into subcommands", async () => {
+  it("finds a subcommand and its args", async () => {
     const found = await parse("zk", "set", "/a", "some", "data");
     assert.equal(found?.spec.name, "set");
     assert.deepEqual({ ...found?.input.args }, { words: ["/a", "some", "data"] });
@@ -150,7 +150,7 @@ describe("the command line", () => {
 });
 
 describe("help", () => {
-  it("lists the commands, without those that the program starts itself", async () => {
+  it("lists the commands, without internal ones", async () => {
     for (const words of [[], ["--help"], ["help"], ["--ascii"]]) {
       const terminal = recordedTerminal();
       assert.equal(await parseCommandLine(words, table, "1.2.3", terminal, {}), undefined);
@@ -165,7 +165,7 @@ describe("help", () => {
     assert.match(terminal.text, /--workers <count>/);
   });
 
-  it("is in Chinese when asked, commander's own words too, and no line is wider than the terminal", async () => {
+  it("is in Chinese on request, including commander's messages, and no line is wider than the terminal", async () => {
     for (const words of [
       ["help", "local", "--lang", "zh"],
       ["--lang=zh", "local", "--help"],
@@ -203,7 +203,7 @@ describe("a usage error", () => {
     [["zk"], /storm-lab zk needs a subcommand/, /^storm-lab zk --help$/],
   ];
   for (const [words, what, hint] of cases) {
-    it(`is what "storm-lab ${words.join(" ")}" gives`, async () => {
+    it(`is thrown with a hint for "storm-lab ${words.join(" ")}"`, async () => {
       await assert.rejects(parse(...words), (error) => {
         assert.ok(isStormLabError(error, "SL-USAGE") && error instanceof StormLabError);
         assert.match(error.message, what);

@@ -6,7 +6,7 @@ import { releaseMemoryWhenIdle } from "../../../src/cli/commands/release-memory.
 
 const megabyte = 1024 * 1024;
 
-it("gives back after loading, and after work once that is over", () => {
+it("an idle worker releases memory after loading and after work, but not while it is busy", () => {
   let look = (): void => assert.fail("no timer");
   let [cpuMs, held, times] = [0, 100 * megabyte, 0];
   const processes = { pid: 7, cpuMs: () => cpuMs, residentBytes: () => held };

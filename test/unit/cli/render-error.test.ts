@@ -16,7 +16,7 @@ const busy = new StormLabError({
 const quiet = { ascii: false, verbose: false, language: "en" } as const;
 
 describe("a rendered error", () => {
-  it("says what, why and what to try", () => {
+  it("shows what happened, why, and what to try", () => {
     assert.equal(
       renderError(busy, quiet, recordedTerminal()),
       "✗ SL-PORT-BUSY port 6627 is used\n  why  another nimbus runs here\n  try  storm-lab up --port-base 16000\n",
@@ -32,7 +32,7 @@ describe("a rendered error", () => {
     assert.match(renderError(busy, { ...quiet, ascii: true }, recordedTerminal()), /^x SL-PORT-BUSY/);
   });
 
-  it("is in the person's language where it was written in both", () => {
+  it("is in the user's language when it has both translations", () => {
     const both = new StormLabError({
       code: "SL-X",
       what: { en: "port 1 is taken", zh: "端口 1 被占用" },
@@ -48,7 +48,7 @@ describe("a rendered error", () => {
       );
   });
 
-  it("is explained in the person's language where it was written in English alone", async () => {
+  it("gets its code's explanation in the user's language when it has only English text", async () => {
     await loadExplanations("zh");
     assert.equal(
       renderError(busy, { ...quiet, language: "zh" }, recordedTerminal()),
@@ -59,7 +59,7 @@ describe("a rendered error", () => {
     );
   });
 
-  it("puts no semicolon after a whole sentence of the English original", async () => {
+  it("puts no semicolon after a complete sentence of the English original", async () => {
     await loadExplanations("zh");
     const sentences = new StormLabError({ code: "SL-ZK-CONNECT-STRING", what: "a", why: "It is b.", hint: "Try c." });
     assert.match(
@@ -80,7 +80,7 @@ describe("a rendered error", () => {
     assert.match(verbose, /caused by: Error: EADDRINUSE\n\s+at /);
   });
 
-  it("calls what it does not know a bug of ours", () => {
+  it("is SL-BUG with exit code 1 when the thrown value is not a storm-lab error", () => {
     for (const thrown of [
       new TypeError("x is not a function"),
       new AssertionFailure("invariant broken"),

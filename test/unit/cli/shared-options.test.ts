@@ -23,13 +23,13 @@ async function optionsOf(...words: string[]): Promise<[string | undefined, objec
   return [found?.spec.name, { ...found?.input.options }];
 }
 
-describe("options of a command and of the one above it", () => {
-  it("reach the lower command when they stand behind it", async () => {
+describe("options that a subcommand shares with its parent", () => {
+  it("reach the subcommand when they come after it", async () => {
     assert.deepEqual(await optionsOf("ensemble", "stop", "--dir", "/x"), ["stop", { dir: "/x" }]);
     assert.deepEqual(await optionsOf("ensemble", "stop", "--size", "3"), ["stop", { dir: ".", size: "3" }]);
   });
 
-  it("reach the lower command when they stand before it", async () => {
+  it("reach the subcommand when they come before it", async () => {
     assert.deepEqual(await optionsOf("ensemble", "--dir", "/x", "stop"), ["stop", { dir: "/x" }]);
   });
 

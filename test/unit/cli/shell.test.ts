@@ -4,8 +4,8 @@ import { describe, it } from "node:test";
 import { aliasFor } from "../../../src/cli/shell.ts";
 import { temporaryDirectory } from "../../kit/index.ts";
 
-describe("the person's shell", () => {
-  it("gets an alias where it does not find storm-lab itself, whatever npx has put on the path", async () => {
+describe("the user's shell", () => {
+  it("gets an alias only when storm-lab is not on the PATH, ignoring the entries of npx", async () => {
     await using folder = await temporaryDirectory();
     const file = "/class room/bin/storm-lab.mjs";
     const alias = "alias storm-lab='/class room/bin/storm-lab.mjs'";

@@ -6,8 +6,8 @@ import { Nimbuses } from "./nimbuses.ts";
 
 const content = Uint8Array.from({ length: 700_000 }, (_, index) => index % 251);
 
-describe("a blob whose key tells its content", () => {
-  it("is uploaded once, also after an upload that was broken off", async () => {
+describe("a content-addressed blob", () => {
+  it("is uploaded only once, also after an interrupted upload", async () => {
     const nimbuses = new Nimbuses("a");
     const store = new ApacheBlobs();
     store.places.add("broken");
@@ -30,8 +30,8 @@ describe("a blob whose key tells its content", () => {
   });
 });
 
-describe("whose nimbus it is", () => {
-  it("is told by a key that no storm.yaml has", async () => {
+describe("the engine of a nimbus", () => {
+  it("is detected by the key storm-lab.version in its conf", async () => {
     const nimbuses = new Nimbuses("a");
     let conf = { "storm-lab.ui.token": "", "nimbus.seeds": ["a"] } as object;
     await nimbuses.start("a", () => ({ getNimbusConf: () => JSON.stringify(conf) }));

@@ -53,7 +53,7 @@ class Stage {
 }
 
 describe("DRPCClient", () => {
-  it("calls another server when one is not there", async () => {
+  it("calls another server when one is down", async () => {
     const stage = new Stage();
     await stage.serve("drpc-2");
     await stage.answer("drpc-2");
@@ -64,7 +64,7 @@ describe("DRPCClient", () => {
     }
   });
 
-  it("calls another when the one that it called is killed, with all calls that wait", async () => {
+  it("retries all pending calls on another server when its server is killed", async () => {
     const stage = new Stage();
     const first = await stage.serve("drpc-1");
     const client = new DRPCClient(["drpc-1", "drpc-2"], 3772, { runtime: stage.runtime });
@@ -76,7 +76,7 @@ describe("DRPCClient", () => {
     assert.deepEqual(results, ["a of drpc-2", "b of drpc-2", "c of drpc-2"]);
   });
 
-  it("comes back to its only server", async () => {
+  it("reconnects to its only server after a restart", async () => {
     const stage = new Stage();
     const server = await stage.serve("drpc-1");
     await stage.answer("drpc-1");
@@ -88,7 +88,7 @@ describe("DRPCClient", () => {
     assert.equal(await stage.finish(client.execute(functionName, "b"), "a second call"), "b of drpc-1");
   });
 
-  it("says what every server said when none answers", async () => {
+  it("names every server in its error when none responds", async () => {
     const stage = new Stage();
     const client = new DRPCClient(hosts, 3772, { runtime: stage.runtime });
     const error = await stage.failure(client.execute(functionName, "a"), "the call");
@@ -96,7 +96,7 @@ describe("DRPCClient", () => {
     for (const host of hosts) assert.ok(error.message.includes(`${host}:3772`), error.message);
   });
 
-  it("ends a call in its time, or when it is given up, or when the client is closed", async () => {
+  it("rejects a call on timeout, on abort, and when the client is closed", async () => {
     const stage = new Stage();
     await stage.serve("drpc-1");
     const { runtime } = stage;
@@ -112,7 +112,7 @@ describe("DRPCClient", () => {
     assert.equal((await stage.failure(cut, "a call of a closed client")).code, "SL-RPC-LOST");
   });
 
-  it("does not repeat what a topology failed", async () => {
+  it("does not retry a call that the topology failed", async () => {
     const stage = new Stage();
     await stage.serve("drpc-1");
     const { runtime } = stage;

@@ -17,7 +17,7 @@ async function failure(world: Nimbuses, promise: Promise<unknown>): Promise<Erro
 }
 
 describe("a nimbus client", () => {
-  it("asks any seed who leads, and calls the host that the leader registered", async () => {
+  it("asks any seed for the leader, and calls the host that the leader registered", async () => {
     const world = new Nimbuses("n2");
     for (const host of ["n1", "n2"]) await world.start(host);
     const client = world.open(["down", "n1"]);
@@ -28,7 +28,7 @@ describe("a nimbus client", () => {
     await world.finish(client.close(), "the end");
   });
 
-  it("keeps the connection to a seed that leads", async () => {
+  it("reuses the connection to a seed that is the leader", async () => {
     const world = new Nimbuses("n1");
     await world.start("n1");
     const client = world.open(["n1"]);
@@ -37,7 +37,7 @@ describe("a nimbus client", () => {
     assert.deepEqual(world.called, ["n1 getLeader", "n1 getTopologySummaries", "n1 getTopologySummaries"]);
   });
 
-  it("looks for the leader anew when it is told to", async () => {
+  it("looks up the leader again on request", async () => {
     const world = new Nimbuses("n1");
     for (const host of ["n1", "n2"]) await world.start(host);
     const client = world.open(["n1", "n2"]);
@@ -48,7 +48,7 @@ describe("a nimbus client", () => {
     assert.equal(world.called.at(-1), "n2 getTopologySummaries");
   });
 
-  it("gives what nimbus answers to its caller, exceptions too", async () => {
+  it("passes an exception of nimbus to the caller without a retry", async () => {
     const world = new Nimbuses("n1");
     await world.start("n1", () => ({
       killTopology: ({ name }) => {
@@ -61,8 +61,8 @@ describe("a nimbus client", () => {
   });
 });
 
-describe("a leader that cannot be found", () => {
-  it("is told with Storm's words and the reason of every seed, after Storm's attempts", async () => {
+describe("a nimbus client that finds no leader", () => {
+  it("throws Storm's message with each seed's reason, after storm.nimbus.retry.times retries", async () => {
     const world = new Nimbuses(null);
     await world.start("n1");
     const delays: number[] = [];
@@ -77,7 +77,7 @@ describe("a leader that cannot be found", () => {
     assert.equal(world.called.length, 6);
   });
 
-  it("is found as soon as it leads", async () => {
+  it("succeeds on a retry once a leader is elected", async () => {
     const world = new Nimbuses(null);
     await world.start("n1");
     const client = world.open(["n1"], {
@@ -88,7 +88,7 @@ describe("a leader that cannot be found", () => {
     assert.deepEqual(await world.finish(client.calls.getTopologySummaries(), "the list"), []);
   });
 
-  it("is told apart from one that registered under a name that leads nowhere", async () => {
+  it("hints at storm.local.hostname when the leader registered an unreachable name", async () => {
     const world = new Nimbuses("elsewhere");
     await world.start("n1");
     const error = await failure(world, world.open(["n1"], noRetry).calls.getTopologySummaries());
@@ -97,7 +97,7 @@ describe("a leader that cannot be found", () => {
     assert.match(error.hint, /storm\.local\.hostname/);
   });
 
-  it("is told apart from one that has died, whom another will succeed", async () => {
+  it("advises to try again when the leader has died and has no successor yet", async () => {
     const world = new Nimbuses("n1");
     for (const host of ["n1", "n2"]) await world.start(host);
     world.kill("n1");
@@ -108,7 +108,7 @@ describe("a leader that cannot be found", () => {
     assert.match(error.hint, /^try again soon/);
   });
 
-  it("is looked for anew by the next call", async () => {
+  it("shares one search among concurrent calls, and searches again on the next call", async () => {
     const world = new Nimbuses(null);
     await world.start("n1");
     const client = world.open(["n1"], noRetry);
@@ -119,7 +119,7 @@ describe("a leader that cannot be found", () => {
     assert.deepEqual(await world.finish(client.calls.getTopologySummaries(), "the list"), []);
   });
 
-  it("is not looked for again where the way to every seed is closed", async () => {
+  it("does not retry when port forwarding to every seed is refused", async () => {
     const world = new Nimbuses("n1");
     const { name, clock, timers, random, net, links, fs, databases, processes, threads, log } = world.client.runtime;
     const closed = new StormLabError({ code: "SL-HOST-FORWARD", what: "closed", why: "it says so", hint: "open it" });
@@ -129,7 +129,7 @@ describe("a leader that cannot be found", () => {
     assert.equal(await failure(world, client.calls.getTopologySummaries()), closed);
   });
 
-  it("is not waited for after the end", async () => {
+  it("stops retrying when it is aborted or closed", async () => {
     const world = new Nimbuses(null);
     const ended = new AbortController();
     const client = world.open(["down"], { signal: ended.signal, onRetry: () => ended.abort(new Error("enough")) });
@@ -141,8 +141,8 @@ describe("a leader that cannot be found", () => {
   });
 });
 
-describe("a leader that changes", () => {
-  it("is followed by a question whose answer was lost", async () => {
+describe("a nimbus client whose leader may change", () => {
+  it("retries a read on the new leader when the response was lost", async () => {
     const world = new Nimbuses("n1");
     await world.start("n1", () => ({
       getTopologySummaries: () => {
@@ -157,7 +157,7 @@ describe("a leader that changes", () => {
     assert.equal(world.called.at(-1), "n2 getTopologySummaries");
   });
 
-  it("is not followed by what may have been done", async () => {
+  it("does not retry a write that may have been applied", async () => {
     const world = new Nimbuses("n1");
     await world.start("n1", () => ({
       activate: () => {
@@ -174,7 +174,7 @@ describe("a leader that changes", () => {
     assert.equal(world.called.at(-1), "n2 activate");
   });
 
-  it("is followed by what the old one refused because it no longer leads", async () => {
+  it("retries a write that the old leader refused because it no longer leads", async () => {
     const world = new Nimbuses("n1");
     for (const host of ["n1", "n2"]) await world.start(host);
     const client = world.open(["n1", "n2"]);
@@ -184,7 +184,7 @@ describe("a leader that changes", () => {
     assert.deepEqual(world.called.slice(-4), ["n1 activate", "n1 getLeader", "n1 getLeader", "n2 activate"]);
   });
 
-  it("is no excuse for an error of the leader's own", async () => {
+  it("does not retry after an internal error of the current leader", async () => {
     const world = new Nimbuses("n1");
     let activations = 0;
     await world.start("n1", () => ({
@@ -199,10 +199,10 @@ describe("a leader that changes", () => {
   });
 });
 
-describe("a file", () => {
+describe("a file transfer with nimbus", () => {
   const file = Uint8Array.from({ length: 700_000 }, (_, index) => index % 251);
 
-  it("goes up in Storm's pieces, with its progress", async () => {
+  it("uploads in chunks of Storm's size, and reports its progress", async () => {
     const world = new Nimbuses("n1");
     const pieces: Uint8Array[] = [];
     const done: string[] = [];
@@ -231,7 +231,7 @@ describe("a file", () => {
     );
   });
 
-  it("begins once more when the leader dies on the way", async () => {
+  it("restarts the upload when the leader dies during it", async () => {
     const world = new Nimbuses("n1");
     let received = 0;
     const upload = (host: string) => ({
@@ -250,7 +250,7 @@ describe("a file", () => {
     assert.equal(received, 307_200 + 700_000);
   });
 
-  it("comes down as a blob, piece by piece, and whole or not at all", async () => {
+  it("downloads a blob in chunks, and rejects it when its size is wrong", async () => {
     const world = new Nimbuses("n1");
     let at = 0;
     let promised = file.length;

@@ -59,7 +59,7 @@ function json(status: number, value: unknown): HttpAnswer {
 }
 
 describe("the client of the ui daemon", () => {
-  it("asks, acts with the token, and reads logs", async () => {
+  it("sends GET requests without the token and actions with it, and reads logs", async () => {
     const stage = new Stage();
     await stage.start(({ target }) =>
       target.includes("daemonlog")
@@ -89,7 +89,7 @@ describe("the client of the ui daemon", () => {
     assert.equal(Buffer.from(acted?.body ?? []).toString(), '{"rebalanceOptions":{"numWorkers":2}}');
   });
 
-  it("tells why: nobody there, no answer in time, a refusal in the daemon's words, given up", async () => {
+  it("rejects with the reason: connection refused, timeout, the daemon's error message, or abort", async () => {
     const stage = new Stage();
     const ui = stage.open();
     stage.world.host("ui");
@@ -108,7 +108,7 @@ describe("the client of the ui daemon", () => {
     assert.throws(() => new UiClient({ runtime: stage.client, url: "https://x" }), /not an address/);
   });
 
-  it("follows a stream, and goes on with the last id when the daemon comes back", async () => {
+  it("follows an event stream, and resumes with the last event id when the daemon restarts", async () => {
     const stage = new Stage();
     const told: string[] = [];
     const until = (text: string) => stage.world.until(() => told.includes(text), { what: text });
@@ -143,7 +143,7 @@ describe("the client of the ui daemon", () => {
     assert.equal(told.length, count, "told after it was stopped");
   });
 
-  it("notices a daemon that keeps its connection and says nothing", async () => {
+  it("times out on an event stream that stays open but silent", async () => {
     const stage = new Stage();
     const told: string[] = [];
     await stage.start(() => ({ status: 200, contentType: "text/event-stream", begin: () => () => {} }));

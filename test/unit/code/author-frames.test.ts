@@ -23,8 +23,8 @@ function thrown(frames: readonly string[], error: Error = new Error("odd")): Err
   return error;
 }
 
-describe("an author's frames", () => {
-  it("are those that are neither this program's, nor Node's, nor the language's", () => {
+describe("the stack frames of user code", () => {
+  it("exclude those of storm-lab, of Node and of JavaScript's built-ins", () => {
     assert.deepEqual(authorFrames(thrown([...nodes, author, ours, packaged])), [author, packaged]);
     for (const none of [new Error("odd"), "odd", null]) {
       if (none instanceof Error) delete none.stack;
@@ -33,7 +33,7 @@ describe("an author's frames", () => {
   });
 });
 
-describe("an error is met by", () => {
+describe("an error is attributed to", () => {
   const made = () => new StormLabError({ code: "SL-X", what: "w", why: "y", hint: "h" });
   const cases: ReadonlyArray<readonly [what: string, error: unknown, by: ReturnType<typeof metBy>]> = [
     ["the author, whose line is uppermost", thrown([...nodes, author, ours]), "author"],

@@ -38,7 +38,7 @@ const taken = reading(
 );
 
 describe("a topology for Apache Storm", () => {
-  it("is refused for each feature that the table says is lacking there, by its name", () => {
+  it("is refused, with the feature's name, for each feature that the table marks as unsupported", () => {
     const lacking = Object.entries(features).filter(([, { onApacheStorm }]) => onApacheStorm === "no");
     assert.deepEqual(lacking.map(([id]) => id).sort(), Object.keys(refused).sort());
     for (const [id, { name }] of lacking)
@@ -49,11 +49,11 @@ describe("a topology for Apache Storm", () => {
       );
   });
 
-  it("is taken with what comes next to it", () => {
+  it("is accepted when it uses only the supported counterparts of those features", () => {
     checkForApacheStorm(taken);
   });
 
-  it("tells what does less there, each once", () => {
+  it("gets each feature that is limited on Apache Storm reported once", () => {
     const source =
       "context.registerCounter(a); context.registerGauge(b); collector.resetTimeout(tuple); redis.publish(x);";
     const found = lessOnApacheStorm([source, source]).map(({ name }) => name.en);

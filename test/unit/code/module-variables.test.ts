@@ -19,7 +19,7 @@ const lines: readonly (readonly [line: string, name: string | null])[] = [
   ["  static make() {}", null],
 ];
 
-test("finds the variables that a module keeps outside its classes, but none of a package", async () => {
+test("module-level variables are found in user code, but not in packages", async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "a" });
   const files = ["/topology.ts", "/node_modules/index.js"] as const;

@@ -65,7 +65,7 @@ ${spoutText("[numbers.one, plus(1), words()].join()")}`,
 };
 
 describe("the archive of a topology", () => {
-  it("holds what the module imports, names for later, and Node asks for; nothing else", async () => {
+  it("holds only the module's static and lazy imports, its data files and the package.json files", async () => {
     await using author = await temporaryDirectory();
     await writeFiles(author, wholeProject);
     assert.deepEqual(names(await packOne(author.join("labs/wc/topology.ts"))), [
@@ -87,7 +87,7 @@ describe("the archive of a topology", () => {
     ]);
   });
 
-  it("makes the same topology where nothing else of the author's is", async () => {
+  it("builds the same topology on a worker that has none of the user's files", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, wholeProject);
@@ -112,7 +112,7 @@ describe("the archive of a topology", () => {
     assert.notDeepEqual((await packOne(path, ["x"])).archive, first.archive);
   });
 
-  it("leads to packages that are linked from elsewhere", async () => {
+  it("includes symlinked packages", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, {
@@ -131,7 +131,7 @@ ${spoutText("linked + again")}`),
     assert.equal(spout?.says(), 11);
   });
 
-  it("keeps the kind of a module without package.json, wherever it is unpacked", async () => {
+  it("keeps an ES module without package.json an ES module, wherever it is unpacked", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, { "topology.ts": topologyText(spoutText("typeof require")) });
@@ -140,7 +140,7 @@ ${spoutText("linked + again")}`),
     assert.equal(spout?.says(), "undefined");
   });
 
-  it("takes its arguments and working folder along", async () => {
+  it("restores the args and the working folder, only while the topology is built", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, {
@@ -155,7 +155,7 @@ ${spoutText("linked + again")}`),
     assert.notEqual(process.cwd(), "/some/folder");
   });
 
-  it("has a bound, which is told with the largest files", async () => {
+  it("is refused above the size limit, with a list of the largest files", async () => {
     await using author = await temporaryDirectory();
     await writeFiles(author, {
       "topology.ts": topologyText(`new URL("./large.bin", import.meta.url);${spoutText("1")}`),
@@ -170,7 +170,7 @@ ${spoutText("linked + again")}`),
     });
   });
 
-  it("needs the name of its own file for itself", async () => {
+  it("is refused when the user's resources use the reserved names storm-lab.json or storm-lab/", async () => {
     await using author = await temporaryDirectory();
     await writeFiles(author, {
       "one/topology.ts": topologyText(spoutText("1")),
@@ -182,7 +182,7 @@ ${spoutText("linked + again")}`),
       await assert.rejects(packOne(author.join(one, "topology.ts")), { code: "SL-CODE-RESERVED" });
   });
 
-  it("has the folder resources beside the module, without what interpreters leave there", async () => {
+  it("includes the resources folder beside the module", async () => {
     await using author = await temporaryDirectory();
     await writeFiles(author, {
       "a/topology.ts": topologyText(spoutText("1")),
@@ -196,7 +196,7 @@ ${spoutText("linked + again")}`),
   });
 });
 
-describe("a program that submits", () => {
+describe("a program that submits topologies", () => {
   const driver = `
 import { TopologyBuilder } from "storm-lab";
 ${spoutText("this.args.join()")}
@@ -214,7 +214,7 @@ globalThis.went.push("end");
   (globalThis as { submissionReceiver?: unknown }).submissionReceiver = submissionReceiver;
   const went = () => (globalThis as { went?: string[] }).went;
 
-  it("makes on a worker the one of its topologies that runs there, and goes no further", async () => {
+  it("runs on a worker only until it submits that worker's topology", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, { "driver.mjs": driver });
@@ -232,15 +232,15 @@ globalThis.went.push("end");
     assert.deepEqual(went(), ["second", "end", "second"]);
   });
 
-  it("is told what it lacks when it submits nothing", async () => {
+  it("is rejected with SL-TOPOLOGY-EXPORT when it submits nothing", async () => {
     await using author = await temporaryDirectory();
     await writeFiles(author, { "driver.mjs": "export const a = 1;" });
     await assert.rejects(pack(author.join("driver.mjs")), { code: "SL-TOPOLOGY-EXPORT" });
   });
 });
 
-describe("code on a worker", () => {
-  it("names files and lines as the author knows them", async () => {
+describe("user code on a worker", () => {
+  it("has stack traces with the user's original paths and lines", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, {
@@ -264,7 +264,7 @@ describe("code on a worker", () => {
     }
   });
 
-  it("is found in a folder that is named from where the worker runs", async () => {
+  it("is loaded from a folder given by a relative path", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     await writeFiles(author, { "topology.ts": topologyText(spoutText("args")) });
@@ -274,7 +274,7 @@ describe("code on a worker", () => {
     assert.equal(codeDirectory, worker.join("resources/storm-lab"));
   });
 
-  it("tells what fails while it is loaded, at the author's place", async () => {
+  it("reports an error during loading with the user's original path and line", async () => {
     await using author = await temporaryDirectory();
     await using worker = await temporaryDirectory();
     const throwing = `if (globalThis.throws === true) throw new Error("not on workers");${spoutText("1")}`;
@@ -290,7 +290,7 @@ describe("code on a worker", () => {
     flags.throws = false;
   });
 
-  it("is refused when it makes another topology than was submitted", async () => {
+  it("is refused when it builds a different topology from the submitted one", async () => {
     await using author = await temporaryDirectory();
     const changes: Readonly<Record<string, string>> = {
       'component "spout" has other streams': "declarer.declare([globalThis.changed ? 'other' : 'word']);",

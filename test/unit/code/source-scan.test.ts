@@ -4,8 +4,8 @@ import { mentionsIn } from "../../../src/code/archive/source-scan.ts";
 
 const specifiers = (source: string) => mentionsIn(source).map(({ kind, specifier }) => `${kind} ${specifier}`);
 
-describe("a source's mentions of other files", () => {
-  it("are its imports, in any form", () => {
+describe("the scan of a source file for dependencies", () => {
+  it("finds imports in any form", () => {
     const source = `
 import a from "./a.ts"; import * as b from './b.ts';
 import { c,
@@ -31,12 +31,12 @@ const m = require("./m.cjs");
     ]);
   });
 
-  it("are its data", () => {
+  it("finds data files named relative to import.meta.url", () => {
     const source = 'read(new URL("../text/words.txt", import.meta.url)); new URL("http://x"); new URL("./no", base);';
     assert.deepEqual(specifiers(source), ["data ../text/words.txt"]);
   });
 
-  it("are not types, comments, texts, or what is put together", () => {
+  it("ignores type imports, comments, strings and computed paths", () => {
     const source = `
 import type { A } from "./a.ts"; export type { B } from "./b.ts";
 // import "./c.ts"

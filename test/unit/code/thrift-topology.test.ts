@@ -29,8 +29,8 @@ function overTheWire(description: TopologyDescription): TopologyDescription {
   return topologyFromThrift(StormTopology.decode(StormTopology.encode(topologyToThrift(description, entry))));
 }
 
-describe("a topology as Storm's Thrift", () => {
-  it("comes back as it was, whatever it is", () => {
+describe("a topology encoded as Storm's Thrift", () => {
+  it("survives a round trip unchanged", () => {
     fc.assert(
       fc.property(anyDescription, (description) => {
         const { components } = overTheWire(description);
@@ -39,7 +39,7 @@ describe("a topology as Storm's Thrift", () => {
     );
   });
 
-  it("has Storm's own words for groupings, streams, parallelism and conf", () => {
+  it("uses Storm's own structures for groupings, streams, parallelism and conf", () => {
     const made = builder();
     made.setBolt("shuffled", bolt({ execute: () => {} }), 3).shuffleGrouping("lines");
     made.setBolt("keyed", bolt({ execute: () => {} })).fieldsGrouping("lines", ["number"]);
@@ -73,7 +73,7 @@ describe("a topology as Storm's Thrift", () => {
     assert.equal(state_spouts.size, 0);
   });
 
-  it("is the same when the program comes along, whose command is another", () => {
+  it("uses another shell command when storm-lab is shipped with it, and decodes to the same components", () => {
     const { description } = builder().createTopology();
     const topology = topologyToThrift(description, entry, { isCarried: true });
     const shell = { execution_command: "../storm-lab/start", script: "component labs/topology.ts#lines" };
@@ -81,7 +81,7 @@ describe("a topology as Storm's Thrift", () => {
     assert.deepEqual(plain(topologyFromThrift(topology).components), plain(description.components));
   });
 
-  it("tells of cycles again", () => {
+  it("keeps its warning about a cycle after a round trip", () => {
     const made = builder();
     made
       .setBolt("a", bolt({ execute: () => {}, declares: ["x"] }))
@@ -94,7 +94,7 @@ describe("a topology as Storm's Thrift", () => {
   });
 });
 
-describe("what Storm's Thrift cannot say", () => {
+describe("a value that JSON cannot represent", () => {
   const itself: Record<string, unknown> = {};
   itself.again = itself;
   const values: ReadonlyArray<readonly [what: string, value: unknown, says: RegExp]> = [
@@ -114,8 +114,8 @@ describe("what Storm's Thrift cannot say", () => {
   }
 });
 
-describe("a component that is a process", () => {
-  it("keeps its command on the way to nimbus and back, where any Storm reads it", () => {
+describe("a shell component", () => {
+  it("keeps its command in Storm's ShellComponent through a round trip", () => {
     const made = builder();
     made.setBolt("split", new ShellBolt("python3", "split.py")).shuffleGrouping("lines");
     const topology = topologyToThrift(made.createTopology().description, entry);

@@ -31,7 +31,7 @@ async function packedTopology(): Promise<Map<string, Uint8Array>> {
 }
 
 describe("an archive", () => {
-  it("of somebody else is unpacked as far as its resources go", async () => {
+  it("without a storm-lab manifest has only its resources folder unpacked", async () => {
     const jar = zip(
       new Map([
         ["META-INF/MANIFEST.MF", bytes("x")],
@@ -51,7 +51,7 @@ describe("an archive", () => {
     "resources\\x",
     "C:/x",
   ]) {
-    it(`that leads out of its folder is refused: ${path}`, async () => {
+    it(`with a path outside its folder is refused: ${path}`, async () => {
       const archive = zip(
         new Map([
           ["resources/a", bytes("a")],
@@ -62,7 +62,7 @@ describe("an archive", () => {
     });
   }
 
-  it("that was changed is refused: a byte, a file too few, a file too many", async () => {
+  it("is refused when a file is changed, missing or extra, or its manifest is invalid", async () => {
     const files = await packedTopology();
     const topology = "resources/storm-lab/topology.mjs";
     const other = Uint8Array.from(files.get(topology) ?? []);
@@ -77,25 +77,25 @@ describe("an archive", () => {
     await assert.rejects(unpacked(newer), { code: "SL-CODE-VERSION" });
   });
 
-  it("that was cut is refused, wherever it was cut", async () => {
+  it("is refused when it is truncated at any point", async () => {
     const archive = zip(await packedTopology());
     const directory = Buffer.from(archive).indexOf("PK\x01\x02");
     for (let length = 60; length < directory; length += 97)
       await assert.rejects(unpacked(archive.subarray(0, length)), { code: "SL-CODE-ARCHIVE" }, `${length}`);
   });
 
-  it("that is none is refused, or has no resources", async () => {
+  it("of random bytes unpacks to an empty resources folder", async () => {
     const noise = Uint8Array.from({ length: 10_000 }, (_, index) => (index * 7919) % 251);
     assert.deepEqual(await unpacked(noise), ["new", "new/resources"]);
   });
 
-  it("that says it is small and is not is stopped on the way", () => {
+  it("that understates its size is refused when unpacking reaches the limit", () => {
     const bomb = liar("resources/bomb", deflateRawSync(new Uint8Array(8 * 1024 * 1024)), 10);
     const open = () => unzip(bomb, () => true, { bytesMax: 1024 * 1024, filesMax: 1 });
     assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /unpacks to more than 1048576 bytes/ });
   });
 
-  it("that is a blob is refused when it leads out of its folder, or is no archive", async () => {
+  it("in a blob is refused when a path leaves its folder, or when it is not a zip file", async () => {
     await using node = await temporaryDirectory();
     for (const blob of [zip(new Map([["../x", bytes("x")]])), bytes("no archive")]) {
       await runtime.fs.writeFile(node.join("blob"), blob);
@@ -104,7 +104,7 @@ describe("an archive", () => {
     assert.deepEqual(await readdir(node.path), ["blob"]);
   });
 
-  it("of very many files is refused", () => {
+  it("with too many files to unpack is refused", () => {
     const many = zip(new Map(Array.from({ length: 11 }, (_, index) => [`resources/${index}`, bytes("")] as const)));
     const open = () => unzip(many, () => true, { bytesMax: 10, filesMax: 10 });
     assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /more than 10 files/ });

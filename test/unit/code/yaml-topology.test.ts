@@ -31,7 +31,7 @@ async function packed(author: TemporaryDirectory): Promise<Packed> {
 }
 
 describe("the archive of a topology in YAML", () => {
-  it("has its file as the submit understood it, and the modules that it names with what they import", async () => {
+  it("holds the resolved YAML file, the modules that it names, and their imports", async () => {
     await using author = await temporaryDirectory();
     const { name, archive } = await packed(author);
     const files = unzip(archive, () => true, { bytesMax: 1 << 20, filesMax: 100 });

@@ -23,16 +23,16 @@ function refusalOf(text: string): StormLabError {
 }
 
 describe("the known keys", () => {
-  it("have a default that is itself allowed", () => {
+  it("have defaults that pass their own validation", () => {
     for (const [key, spec] of Object.entries(knownKeys))
       assert.ok((spec.default ?? null) === null || spec.rule.holds(spec.default), key);
   });
 
-  it("say why a key is ignored or refused", () => {
+  it("have a reason exactly when they are not fully honoured", () => {
     for (const [key, spec] of Object.entries(knownKeys)) assert.equal(spec.why === "", spec.honoured === "yes", key);
   });
 
-  it("hold Storm's own values", () => {
+  it("have Storm's default values", () => {
     const conf = new StormConf({});
     assert.equal(conf.number("nimbus.thrift.port"), 6627);
     assert.equal(conf.text("storm.zookeeper.root"), "/storm");
@@ -47,8 +47,8 @@ describe("the known keys", () => {
   });
 });
 
-describe("a configuration that people read", () => {
-  it("hides what is declared as secret, and keys of others by their name", () => {
+describe("a configuration shown to users", () => {
+  it("masks keys that are declared secret, and unknown keys whose names suggest a secret", () => {
     const told = confWithoutSecrets({
       "storm-lab.ui.token": "a",
       "storm.zookeeper.auth.payload": "user:a",
@@ -71,7 +71,7 @@ describe("a configuration that people read", () => {
     });
   });
 
-  it("has the same list as texts: each secret key is one by its name, too", () => {
+  it("declares as secret only keys whose names are also masked in free text", () => {
     const keys = Object.keys(knownKeys);
     assert.deepEqual(
       keys.filter((key) => isSecretKey(key) && !isSecretName(key)),
@@ -85,20 +85,20 @@ describe("a configuration that people read", () => {
     );
   });
 
-  it("is not quoted in errors either", () => {
+  it("masks secrets in error messages too", () => {
     const { message } = refusalOf("storm.zookeeper.auth.password: hunter2");
     assert.match(message, /password is "\*{5}"/);
   });
 });
 
 describe("storm.yaml", () => {
-  it("is read with the author's own keys in it", () => {
+  it("may contain the user's own keys, without a warning", () => {
     const { values, warnings } = parseStormYaml('nimbus.seeds: ["a", "b"]\nmy.own: {x: 1}\n', "storm.yaml");
     assert.deepEqual(values, { "nimbus.seeds": ["a", "b"], "my.own": { x: 1 } });
     assert.deepEqual(warnings, []);
   });
 
-  it("keeps long whole numbers to the digit", () => {
+  it("keeps every digit of long integers", () => {
     const text = "id: 123456789012345678\nids: [-9223372036854775808, 7]\nbig: 1e30\ntext: '123456789012345678'\n";
     const values = { id: 123456789012345678n, ids: [-9223372036854775808n, 7], big: 1e30, text: "123456789012345678" };
     assert.deepEqual(parseStormYaml(text, "storm.yaml").values, values);
@@ -113,7 +113,7 @@ describe("storm.yaml", () => {
     assert.deepEqual(values, { "topology.debug": true, "ui.actions.enabled": false, "nimbus.queue.size": 10_000 });
   });
 
-  it("may say a key again, as start scripts do: the last one counts, and a warning names the lines", () => {
+  it("may repeat a key: the last value counts, and a warning names the lines", () => {
     const { values, warnings } = parseStormYaml("a: 1\nb: {c: 1, c: 2}\na: 2\nui.port: 1\na: 3\n", "storm.yaml");
     assert.deepEqual(values, { a: 3, b: { c: 2 }, "ui.port": 1 });
     assert.deepEqual(warnings, [
@@ -163,20 +163,20 @@ describe("storm.yaml", () => {
   });
 });
 
-describe("what our own engine refuses", () => {
-  it("may stand in the storm.yaml of another one", () => {
+describe("a key that storm-lab's engine refuses", () => {
+  it("is only recorded when storm.yaml is parsed, so that another engine may use it", () => {
     const { refusals } = parseStormYaml("nimbus.authorizer: mine\n", "storm.yaml");
     assert.deepEqual(Object.keys(refusals), ["nimbus.authorizer"]);
   });
 
-  it("is refused for all where it says how to connect", () => {
+  it("is refused for every engine when it sets the Thrift transport", () => {
     const text = "storm.thrift.transport: org.apache.storm.security.auth.kerberos.KerberosSaslTransportPlugin\n";
     assert.throws(() => parseStormYaml(text, "storm.yaml"), { code: "SL-CONF-REFUSED" });
   });
 });
 
 describe("-c key=value", () => {
-  it("is JSON where it parses, else a text", () => {
+  it("parses the value as JSON if possible, else as a string", () => {
     assert.deepEqual(parseOverrides(["a=1", "b=x=y", 'c=["p"]', "d=", "e=true", 'f="1"']), {
       a: 1,
       b: "x=y",
@@ -192,7 +192,7 @@ describe("-c key=value", () => {
   });
 });
 
-describe("precedence", () => {
+describe("loading the conf", () => {
   async function read(sources: { file?: string; candidates?: string[]; overrides?: string[] }) {
     const world = new SimulatedWorld({ seed: 1 });
     const { runtime } = world.start({ host: "a", name: "a" });
@@ -205,7 +205,7 @@ describe("precedence", () => {
     return world.finish(write(), { what: "the conf is read" });
   }
 
-  it("is defaults, then the file, then the command line", async () => {
+  it("lets the file override the defaults, and the command line override the file", async () => {
     const { conf, file } = await read({ file: "/conf/storm.yaml", overrides: ["nimbus.thrift.port=2"] });
     assert.equal(file, "/conf/storm.yaml");
     assert.equal(conf.number("ui.pagination"), 30);
@@ -213,12 +213,12 @@ describe("precedence", () => {
     assert.equal(conf.number("supervisor.thrift.port"), 6628);
   });
 
-  it("takes the first candidate that is there, or none", async () => {
+  it("uses the first candidate file that exists, or none", async () => {
     assert.equal((await read({ candidates: ["/no", "/conf/storm.yaml"] })).file, "/conf/storm.yaml");
     assert.equal((await read({ candidates: ["/no"] })).file, null);
   });
 
-  it("needs a file that is named", async () => {
+  it("rejects with SL-CONF-FILE when the named file does not exist", async () => {
     await assert.rejects(read({ file: "/no" }), { code: "SL-CONF-FILE" });
   });
 });

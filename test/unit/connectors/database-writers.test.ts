@@ -26,7 +26,7 @@ async function select(cluster: VirtualCluster, query: string): Promise<unknown[]
 }
 
 describe("SqliteInsertBolt", () => {
-  it("acks a tuple when its row is there, and writes many at a time", async () => {
+  it("acks each tuple whose row is written, and writes in batches", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const items = Array.from({ length: 5000 }, (_, index) => [`word ${index}`, index]);
@@ -37,7 +37,7 @@ describe("SqliteInsertBolt", () => {
     assert.ok(cluster.world.nowMs - beganMs < 1000, "it does not sync for each of them");
   });
 
-  it("keeps what SQLite has no type for", async () => {
+  it("stores booleans as integers and lists as JSON, and keeps null and bytes", async () => {
     const cluster = new VirtualCluster();
     const items = [
       ["yes", true],
@@ -65,7 +65,7 @@ describe("SqliteInsertBolt", () => {
     assert.match(cluster.errors[0]?.message ?? "", /CHECK constraint failed/);
   });
 
-  it("fails what cannot be written, until it can", async () => {
+  it("fails tuples while the disk is full, and writes their replays afterwards", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
@@ -97,7 +97,7 @@ describe("SqliteInsertBolt", () => {
 });
 
 describe("RedisDataTypeDescription", () => {
-  it("wants the key of what holds many entries, as Storm's", () => {
+  it("requires an additional key for HASH, SORTED_SET and GEO, as Storm's does", () => {
     for (const type of ["HASH", "SORTED_SET", "GEO"] as const)
       assert.throws(() => new RedisDataTypeDescription(type), withCode("SL-REDIS-MAPPER"));
     assert.equal(new RedisDataTypeDescription("LIST").dataType, "LIST");

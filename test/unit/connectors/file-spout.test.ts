@@ -66,7 +66,7 @@ class Reading {
 }
 
 describe("FileSpout", () => {
-  it("replays a line that keeps failing ever less often, and ends only when it is acked", async () => {
+  it("replays a failing line with backoff, and completes only when it is acked", async () => {
     const reading = new Reading();
     await reading.write("a.log", "bad\ngood\n");
     reading.failures.set("bad", 14);
@@ -77,7 +77,7 @@ describe("FileSpout", () => {
     assert.deepEqual(reading.lines, ["good", "bad"]);
   });
 
-  it("ends a local run when every file is read, a last line without an end included", async () => {
+  it("completes a local run when every file is read, including a last line without a newline", async () => {
     const reading = new Reading();
     await reading.write("a.txt", "one\ntwo\n\n");
     await reading.write("b.txt", "three\r\nfour");
@@ -87,7 +87,7 @@ describe("FileSpout", () => {
     assert.equal(acked, 5);
   });
 
-  it("follows a file over its new names, and reads what comes after it", async () => {
+  it("follows a file across a rotation, and reads the new file too", async () => {
     const reading = new Reading();
     await reading.write("app.log", "1\n");
     await reading.begin("/logs/app.log");
@@ -103,7 +103,7 @@ describe("FileSpout", () => {
     await reading.end();
   });
 
-  it("begins anew with a file that was emptied", async () => {
+  it("restarts at offset 0 when a file is truncated or overwritten", async () => {
     const reading = new Reading();
     await reading.write("app.log", "a long first line\n");
     await reading.begin("/logs/*.log");
@@ -117,7 +117,7 @@ describe("FileSpout", () => {
     await reading.end();
   });
 
-  it("emits lines again that fail, though their file is gone", async () => {
+  it("replays failed lines even after their file is deleted", async () => {
     const reading = new Reading();
     const lines = Array.from({ length: 500 }, (_, index) => `line ${index}`);
     for (const line of lines.filter((_, index) => index % 7 === 0)) reading.failures.set(line, 3);
@@ -129,7 +129,7 @@ describe("FileSpout", () => {
     assert.deepEqual(reading.lines.toSorted(), lines.toSorted());
   });
 
-  it("has its tasks share the files", async () => {
+  it("divides the files among its tasks", async () => {
     const reading = new Reading();
     for (let file = 0; file < 20; file++) await reading.write(`${file}.txt`, `${file}\n`.repeat(10));
     await reading.begin("/logs", 3);
@@ -138,7 +138,7 @@ describe("FileSpout", () => {
     assert.equal(new Set(reading.lines).size, 20);
   });
 
-  it("says when there is nothing, and reads what comes", async () => {
+  it("reports SL-FILES-NONE while no file matches, and reads a file that appears later", async () => {
     const reading = new Reading();
     await reading.begin("/logs/*.txt", 2);
     await reading.wait(1000);

@@ -32,8 +32,8 @@ async function begin(
   return { cluster, values, running: await cluster.submit(builder.createTopology()) };
 }
 
-describe("KafkaSpout, with a made-up Kafka", () => {
-  it("has its tasks share the partitions, and commits how far all is acked, over gaps", async () => {
+describe("KafkaSpout, with a fake Kafka", () => {
+  it("divides the partitions among its tasks, and commits up to the first unacked offset, across gaps", async () => {
     const topic = new Topic(records([0, 1, 4, 9], "a"), records([2, 3], "b"), records([0, 1, 2, 3, 4], "c"));
     const failures = new Map([["a4", 2]]);
     const ack = (value: string) => {
@@ -53,7 +53,7 @@ describe("KafkaSpout, with a made-up Kafka", () => {
     ]);
   });
 
-  it("goes on after Kafka was away, and where records were removed", async () => {
+  it("resumes after a Kafka outage, and skips and reports deleted offsets", async () => {
     const topic = new Topic(records([0, 1, 2], "a"));
     const { cluster, values, running } = await begin(topic, 1, () => true);
     await cluster.until(() => values.length === 3, "the first records");
@@ -71,7 +71,7 @@ describe("KafkaSpout, with a made-up Kafka", () => {
     assert.match(cluster.errors[0]?.message ?? "", /deleted the offsets 3 to 49 of t-0/);
   });
 
-  it("remembers at once where it began with the latest", async () => {
+  it("commits its start offset at once with UNCOMMITTED_LATEST", async () => {
     const topic = new Topic(records([0, 1, 2], "a"));
     const first = await begin(topic, 1, () => true, "UNCOMMITTED_LATEST");
     assert.deepEqual([...topic.committed], [["t-0", 3]]);
@@ -90,7 +90,7 @@ describe("KafkaSpout, with a made-up Kafka", () => {
     assert.deepEqual(values.toSorted(), ["a0", "b0"]);
   });
 
-  it("replays a record that always fails 12 times in 15 s, as storm-kafka-client 2.8.3 does, and is not at its end meanwhile", async () => {
+  it("replays a failing record 12 times in 15 s, like storm-kafka-client 2.8.3, and completes after its ack", async () => {
     let [emits, isBroken] = [0, true];
     const { cluster, values, running } = await begin(new Topic(records([0], "a")), 1, () => ++emits > 0 && !isBroken);
     await cluster.finish(pause(cluster.runtime.timers, 15_000), "a while");
@@ -140,7 +140,7 @@ describe("KafkaSpout, with a made-up Kafka", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
-  it("refuses an option that it does not know, instead of taking the default", () => {
+  it("rejects an unknown option value instead of using the default", () => {
     const config = { bootstrapServers: "none", topics: ["t"], groupId: "g" };
     for (const option of [{ isolationLevel: "READ_COMMITTED" }, { firstPollOffsetStrategy: "LATEST" }])
       assert.throws(() => new KafkaSpout({ ...config, ...option } as KafkaSpoutConfig), withCode("SL-KAFKA-CONFIG"));

@@ -10,7 +10,7 @@ function stage(expiryMs = 1000) {
 }
 
 describe("a TimeCacheMap", () => {
-  it("keeps an entry for its time, and tells of it when it goes", () => {
+  it("keeps an entry until it expires, and then calls the expiry callback", () => {
     const { clock, expired, map } = stage();
     clock.ms = 400;
     map.set("a", 1);
@@ -22,7 +22,7 @@ describe("a TimeCacheMap", () => {
     assert.deepEqual([map.get("a"), map.get("b"), map.size, expired], [undefined, 2, 2, ["a"]]);
   });
 
-  it("gives up what is taken, and forgets everything after a long silence", () => {
+  it("removes a taken entry without the callback, and expires all entries after a long idle time", () => {
     const { clock, expired, map } = stage();
     map.set("a", 1);
     map.set("b", 2);

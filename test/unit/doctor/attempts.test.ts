@@ -4,8 +4,8 @@ import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { Attempts } from "../../../src/doctor/attempts.ts";
 
-describe("an attempt of the doctor", () => {
-  it("gives what was found, and something else in good time when nothing comes", async () => {
+describe("a probe of the doctor", () => {
+  it("returns its result, or a fallback and a warning when it throws or times out", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const attempts = new Attempts(world.start({ host: "here" }).runtime);
     const asked = Promise.all([

@@ -12,7 +12,7 @@ ${frames}2026-12-22 03:34:45,543 [myid:1] - INFO  [main:o.a.z.a.ZKAuditProvider@
 `;
 
 describe("the error at the end of a daemon's log", () => {
-  it("is the first cause that Java names, beneath any number of frames", () => {
+  it("is the root cause of a Java stack trace", () => {
     assert.equal(errorAtEnd(zooKeeper), "Address already in use (BindException)");
     const caused = [
       "[ERROR] Error on initialization",
@@ -25,7 +25,7 @@ describe("the error at the end of a daemon's log", () => {
     assert.equal(errorAtEnd(`${caused}\nCaused by: java.lang.Exception: plain`), "plain (Exception)");
   });
 
-  it("is the line of our daemons, of Storm's, and of Java itself", () => {
+  it("is recognised in the formats of storm-lab, Apache Storm and the Java launcher", () => {
     assert.equal(
       errorAtEnd("started\n✗ SL-RPC-LISTEN port 6628 is taken\n  why  …\n"),
       "SL-RPC-LISTEN port 6628 is taken",
@@ -34,13 +34,13 @@ describe("the error at the end of a daemon's log", () => {
     assert.equal(errorAtEnd("Error: Could not find or load main class X\n"), "Could not find or load main class X");
   });
 
-  it("is none where the daemon went in good order", () => {
+  it("is null after a clean shutdown", () => {
     assert.equal(errorAtEnd("2026-12-22 03:31:00.124 o.a.s.d.n.Nimbus ShutdownHook [INFO] Shut down master\n"), null);
   });
 });
 
-describe("ends of workers in the log of their supervisor", () => {
-  it("are those that nobody asked for, of either engine, by topology", () => {
+describe("worker exits in a supervisor's log", () => {
+  it("are listed with topology and port only when unexpected, for both engines", () => {
     const launch = "Launching worker with assignment";
     const words = "LocalAssignment(topology_id:words-1-7, executors:[])";
     const log = `2026-12-22 03:17:41.796 INFO  supervisor ${launch} mine-1-5 for this supervisor s1 on port 6700 with id bb68
@@ -60,7 +60,7 @@ describe("ends of workers in the log of their supervisor", () => {
   });
 });
 
-it("clients that live and have lost their session are told by the server's log, of either engine", () => {
+it("reconnects with an expired session are found in ZooKeeper's log, for both engines", () => {
   const log = `2026-12-22 03:17:41.796 INFO  zookeeper Invalid session 0x1000 for client /127.0.0.1:58240, probably expired
 2026-12-22 03:17:42,796 [myid:1] - INFO  [NIO:ZooKeeperServer] - Invalid session 0x1001 for client /127.0.0.1:58241, probably expired
 2026-12-22 03:17:43.796 INFO  zookeeper Expiring session 0x1002, timeout of 4000ms exceeded

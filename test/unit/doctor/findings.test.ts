@@ -181,12 +181,12 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
 };
 
 describe("the doctor", () => {
-  it("finds nothing where all is well", () => {
+  it("finds nothing on a healthy machine and cluster", () => {
     assert.deepEqual([...checkMachine(machine), ...checkCluster(good.cluster), ...checkPeers([peer])], []);
   });
 
   for (const [code, make] of Object.entries(faults)) {
-    it(`gives ${code} for its fault, once and nothing else, in words`, () => {
+    it(`reports only ${code} for its fault, with a complete text in both languages`, () => {
       const [finding, ...more] = make();
       assert.ok(finding !== undefined);
       assert.deepEqual([finding.code, more.map((other) => other.code)], [code, []]);
@@ -198,7 +198,7 @@ describe("the doctor", () => {
     });
   }
 
-  it("judges hosts one by one, and says once what they have in common", () => {
+  it("checks each host, and merges a finding that several hosts share", () => {
     const off = {
       ...good.hostLook("node1"),
       found: new StormLabError({ code: "SL-HOST-LOST", what: "", why: "", hint: "" }),
@@ -216,18 +216,18 @@ describe("the doctor", () => {
     );
   });
 
-  it("takes a port that our own daemon holds for free", () => {
+  it("does not report a port that the cluster's own process holds", () => {
     const holder = "12 77 storm-lab worker /export/clusters/three/node2";
     assert.deepEqual(onHost({ taken: "6700 12", holder, memory: "1000" }), []);
     assert.equal(onHost({ taken: "6700 12", holder: "12 77 java" })[0]?.values.holder, "77 (java)");
   });
 
-  it("explains a code without the values of a case", () => {
+  it("has general explanations of its codes that need no template values", () => {
     for (const [code, { why, hint }] of Object.entries(doctorTexts))
       assert.doesNotMatch(`${why.en} ${hint.en} ${why.zh} ${hint.zh}`, /\{\w+\}/, code);
   });
 
-  it("knows which number a server has by its folder, or by those that are left", () => {
+  it("infers a server's myid from its folder or by elimination", () => {
     const wanted = (...changes: { myid: string | null; ownId: number | null }[]) =>
       checkServers(changes.map((change, index) => server(index + 1, change))).map(
         ({ fix }) => /echo (\d)/.exec(fix ?? "")?.[1],
@@ -238,7 +238,7 @@ describe("the doctor", () => {
     assert.deepEqual(wanted(none, none, { myid: "1", ownId: null }), [undefined, undefined], "nobody can tell");
   });
 
-  it("takes a lone server without myid and one that may not tell its mode for no error", () => {
+  it("accepts a standalone server without myid, and a server that may not report its mode", () => {
     const alone = server(
       1,
       { myid: null, answer: { state: "standalone", counters: null } },
@@ -248,7 +248,7 @@ describe("the doctor", () => {
     assert.deepEqual(onFirst(answering("mute")), []);
   });
 
-  it("tells of ZooKeeper alone when it answers nobody, and once of a server whose process stands still", () => {
+  it("reports a lost quorum, or a stopped ZooKeeper process, as a single finding", () => {
     const down = [1, 2, 3].map((id) => server(id, answering("absent")));
     const codes = (changes: Partial<ClusterFacts>) => onCluster(changes).map(({ code }) => code);
     assert.deepEqual(codes({ servers: down, services: { ...good.services, leader: null } }), ["SL-DOCTOR-ZK-MAJORITY"]);
@@ -257,7 +257,7 @@ describe("the doctor", () => {
     assert.deepEqual(codes({ servers: one, processes: [good.supervisor, process] }), ["SL-DOCTOR-STOPPED"]);
   });
 
-  it("mends by itself only what ends and deletes nothing", () => {
+  it("has only automatic fixes that kill no process and delete no data", () => {
     const kinds = Object.values(faults).flatMap((make) => make().flatMap(({ safe }) => safe?.kind ?? []));
     const safe = ["copy-file", "remove-pid-file", "resume", "start", "write-file"];
     assert.deepEqual([...new Set(kinds)].sort(), safe);

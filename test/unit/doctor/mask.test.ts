@@ -7,7 +7,7 @@ import { masked } from "../../../src/doctor/mask.ts";
 const homes = ["/srv/anna"];
 const otherHome = ["", "home", "bert"].join("/");
 
-describe("what a report masks", () => {
+describe("secret masking in a report", () => {
   const cases: [text: string, told: string][] = [
     ["db.password: hunter2", "db.password: *****"],
     ["db.password: hunter2 with a space", "db.password: *****"],
@@ -39,13 +39,13 @@ describe("what a report masks", () => {
   ];
   for (const [text, told] of cases) it(JSON.stringify(text), () => assert.equal(masked(text, homes), told));
 
-  it("knows a secret of a configuration wherever it stands, and takes no usual word for one", () => {
+  it("masks a secret from the conf wherever it appears, and does not treat common values as secrets", () => {
     const secrets = secretsIn('db.password: "hunter2"\nn: 1\nauth: true\ntoken: 1234567');
     assert.deepEqual(secrets, ["hunter2"]);
     assert.equal(masked("connecting as anna, hunter2", homes, secrets), "connecting as anna, *****");
   });
 
-  it("takes no long time for a long line", () => {
+  it("handles very long lines without hanging", () => {
     const text = `${"a.".repeat(30_000)}\n${" ".repeat(60_000)}x`;
     assert.equal(masked(text, homes), text);
   });

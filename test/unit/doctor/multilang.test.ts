@@ -97,8 +97,8 @@ async function examine(script: Script, program = "storm-lab") {
   return { ...examined, codes: [...new Set(examined.findings.map(({ code }) => code))] };
 }
 
-describe("the doctor of components in other languages", () => {
-  it("finds nothing wrong with a bolt, nor with a spout, and tells them apart", async () => {
+describe("the doctor of multilang components", () => {
+  it("finds nothing wrong with a correct bolt or spout, and detects which of the two it is", async () => {
     for (const [script, role] of [
       [goodBolt, "bolt"],
       [goodSpout, "spout"],
@@ -112,13 +112,13 @@ describe("the doctor of components in other languages", () => {
     });
   }
 
-  it("does not listen for ever to one that does not stop", async () => {
+  it("gives up on a component that emits endlessly, and reports the missing ack", async () => {
     // Emits again after each answer to an emit.
     const endless: Script = { answer: ({ stream }) => (stream === "__heartbeat" ? sync : emit({ anchors: ["1"] })) };
     assert.deepEqual((await examine({ ...endless, hearsAnswers: true })).codes, ["SL-DOCTOR-SHELL-ACK"]);
   });
 
-  it("finds that there is no such program", async () => {
+  it("reports a program that does not exist", async () => {
     assert.deepEqual((await examine(goodBolt, "python9")).codes, ["SL-DOCTOR-SHELL-PROGRAM"]);
   });
 });

@@ -6,8 +6,8 @@ import { ending, Stage } from "./stage.ts";
 
 const exclamation = "exclamation";
 
-describe("a call", () => {
-  it("is fetched in Storm's way and gets its result", async () => {
+describe("a DRPC call", () => {
+  it("is fetched with Storm's fetchRequest and gets its result", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -36,7 +36,7 @@ describe("a call", () => {
     assert.equal(await stage.end(call, "the call"), "");
   });
 
-  it("fails in Storm's words, or in the topology's", async () => {
+  it("fails with Storm's default message, or with the topology's own", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -57,7 +57,7 @@ describe("a call", () => {
     ]);
   });
 
-  it("ends at its time, to the millisecond, fetched or not", async () => {
+  it("times out after drpc.request.timeout.secs, whether it was fetched or not", async () => {
     const stage = new Stage({ "drpc.request.timeout.secs": 5 });
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -79,7 +79,7 @@ describe("a call", () => {
     assert.equal(late.request_id, "");
   });
 
-  it("whose client has gone is never handed out", async () => {
+  it("is never fetched after its client has disconnected", async () => {
     const stage = new Stage();
     await stage.serve();
     const gone = await stage.client();
@@ -99,7 +99,7 @@ describe("a call", () => {
     assert.equal(await stage.end(call, "the call"), "ok");
   });
 
-  it("is refused when too many of its function wait, and others go on", async () => {
+  it("is refused when too many calls of its function are waiting, and other calls still succeed", async () => {
     const stage = new Stage({ "storm-lab.drpc.function.waiting.max": 2 });
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -116,7 +116,7 @@ describe("a call", () => {
     assert.deepEqual(await stage.finish(Promise.all(waiting), "the others"), ["1", "2", "3"]);
   });
 
-  it("leaves nothing of its function's name behind, however it ends", () => {
+  it("leaks no entry for its function, whether it succeeds, fails or is withdrawn", () => {
     const { serverRuntime } = new Stage();
     const limits = { requestTimeoutMs: 1000, functionWaitingMax: 9, heldCharactersMax: 99 };
     const drpc = new DRPC(serverRuntime, limits);
@@ -132,8 +132,8 @@ describe("a call", () => {
   });
 });
 
-describe("a server that stops", () => {
-  it("tells everybody who waits", async () => {
+describe("a DRPC server that stops", () => {
+  it("fails waiting calls with SERVER_SHUTDOWN, and ends long polls with an empty list", async () => {
     const stage = new Stage();
     const server = await stage.serve();
     const { calls: client } = await stage.client();

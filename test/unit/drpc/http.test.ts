@@ -56,7 +56,7 @@ function lastBody(text: string): string {
   return text.slice(text.lastIndexOf("\r\n\r\n") + 4);
 }
 
-describe("a call over HTTP", () => {
+describe("a DRPC call over HTTP", () => {
   it("has its arguments in the path or in the body, and gets the result as plain text", async () => {
     const stage = new Stage();
     await stage.serve();
@@ -83,7 +83,7 @@ describe("a call over HTTP", () => {
     assert.match(line.received(), /Content-Type: text\/plain;charset=utf-8\r\nContent-Length: 6\r\n\r\nhello!/);
   });
 
-  it("is answered in its turn when several are sent at once", async () => {
+  it("is answered in order when several are pipelined", async () => {
     const stage = new Stage();
     await stage.serve();
     await answering(stage);
@@ -102,7 +102,7 @@ describe("a call over HTTP", () => {
     ["another method", "DELETE /drpc/f HTTP/1.1\r\n\r\n", 405, { error: "Method not allowed" }],
     ["a long body", "POST /drpc/f HTTP/1.1\r\nContent-Length: 2000000\r\n\r\n", 413, { error: "Bad request" }],
   ] as const) {
-    it(`tells of ${what} with ${status}`, async () => {
+    it(`responds to ${what} with status ${status} and a JSON error`, async () => {
       const stage = new Stage({ "drpc.request.timeout.secs": 5 });
       await stage.serve();
       await answering(stage);
@@ -115,7 +115,7 @@ describe("a call over HTTP", () => {
     });
   }
 
-  it("ends with 503 when the server stops, and is not handed out when its client goes", async () => {
+  it("gets 503 when the server stops, and is not fetched after its client has disconnected", async () => {
     const stage = new Stage();
     const server = await stage.serve();
     const goes = await dial(stage);
@@ -143,7 +143,7 @@ describe("a call over HTTP", () => {
     );
   });
 
-  it("that does not end, and a connection on which nothing comes, end after a minute", async () => {
+  it("gets 408 when its request stays incomplete, and an idle connection is closed", async () => {
     const stage = new Stage();
     await stage.serve();
     const half = await dial(stage);

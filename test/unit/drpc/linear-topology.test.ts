@@ -36,7 +36,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     );
   });
 
-  it("makes a text of every result, as Storm does", async () => {
+  it("converts every result to a string, as Storm does", async () => {
     class Value extends ExclaimBolt {
       override execute(tuple: Tuple, collector: BasicOutputCollector): void {
         collector.emit([tuple.getValue(0), JSON.parse(tuple.getString(1))]);
@@ -57,7 +57,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     for (const [value, text] of Object.entries(answers)) assert.equal(await call("value", value), text);
   });
 
-  it("tells a caller when its call fails, and no other", async () => {
+  it("rejects only the call that failed", async () => {
     const { cluster, drpc, submit, call } = stage();
     await submit(exclamation());
     const [failed, fine] = [drpc.execute("exclamation", "fail"), drpc.execute("exclamation", "fine")];
@@ -66,7 +66,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     assert.equal(await call("exclamation"), "!");
   });
 
-  it("gathers all tuples of a request before a batch bolt finishes it, also none", async () => {
+  it("gathers all tuples of a request before a batch bolt finishes it, also when there are none", async () => {
     const { cluster, drpc, submit, call } = stage();
     await submit(uniqueWords(), { "topology.workers": 3 });
     assert.equal(await call("unique-words", "a b a c d e f a"), "6");
@@ -78,7 +78,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     assert.deepEqual(await cluster.finish(Promise.all(answers), "all"), sizes.map(String));
   });
 
-  it("leaves a call to its time-out when nobody serves the function, and to nobody after the shutdown", async () => {
+  it("times out a call to an unserved function, and rejects calls at and after the shutdown", async () => {
     const cluster = new VirtualCluster();
     const drpc = new LocalDRPC({ runtime: cluster.runtime, requestTimeoutMs: 5000 });
     await cluster.submit(exclamation().createLocalTopology(drpc));
@@ -114,7 +114,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     assert.equal(answer, "late!");
   });
 
-  it("refuses what could not answer", () => {
+  it("is refused with no bolts, with an invalid bolt, or with wrong result fields", () => {
     const empty = new LinearDRPCTopologyBuilder("f");
     assert.throws(() => empty.createRemoteTopology(), withCode("SL-DRPC-TOPOLOGY-EMPTY"));
     assert.throws(() => empty.addBolt(ExclaimBolt as never), withCode("SL-DRPC-TOPOLOGY-BOLT"));
@@ -123,7 +123,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
     assert.throws(() => empty.createRemoteTopology(), withCode("SL-DRPC-TOPOLOGY-RESULT"));
   });
 
-  it("has no servers to ask when none is named", async () => {
+  it("fails with SL-DRPC-TOPOLOGY-SERVERS when no DRPC server is configured", async () => {
     const { cluster } = stage();
     const running = await cluster.submit(exclamation().createRemoteTopology());
     await assert.rejects(cluster.finish(running.waitForCompletion(), "it ends"), (error: unknown) => {

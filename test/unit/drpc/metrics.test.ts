@@ -32,7 +32,7 @@ function scrape(stage: Stage) {
 }
 
 describe("a DRPC server's metrics", () => {
-  it("tell what became of calls", async () => {
+  it("count executed, answered, failed and waiting calls, and their latency", async () => {
     const stage = new Stage({ "drpc.request.timeout.secs": 5 });
     const server = await stage.serve();
     const { calls: client } = await stage.client();
@@ -72,7 +72,7 @@ describe("a DRPC server's metrics", () => {
     await stage.finish(server.stop(), "the end");
   });
 
-  it("count a call whose client has gone, and one that is refused", async () => {
+  it("count a call whose client has disconnected, and one that is refused", async () => {
     const stage = new Stage({ "storm-lab.drpc.function.waiting.max": 1 });
     await stage.serve();
     const client = await stage.client();
@@ -89,7 +89,7 @@ describe("a DRPC server's metrics", () => {
     assert.equal(sumOf(read, "storm_drpc_waiting_calls"), 0);
   });
 
-  it("name no more functions than a hundred, and none of a long name", async () => {
+  it("label at most 100 functions, and none with a very long name", async () => {
     const stage = new Stage();
     const server = await stage.serve();
     const { calls } = await stage.client();
@@ -104,7 +104,7 @@ describe("a DRPC server's metrics", () => {
     await stage.finish(Promise.all(ends), "the calls");
   });
 
-  it("are asked for by GET alone, and are beside the calls", async () => {
+  it("are served only for GET /metrics, on the HTTP port of the calls", async () => {
     const stage = new Stage();
     await stage.serve();
     assert.match((await ask(stage, "POST /metrics")).head, /^HTTP\/1\.1 405 .*\r\n/);

@@ -6,8 +6,8 @@ import { ending, Stage } from "./stage.ts";
 const functionName = "f";
 const waitMs = 30_000;
 
-describe("a topology that waits", () => {
-  it("gets calls that come together in one answer, and no more than it asked for", async () => {
+describe("a topology that polls a DRPC server", () => {
+  it("gets simultaneous calls in one response, and no more than it asked for", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -31,7 +31,7 @@ describe("a topology that waits", () => {
     assert.deepEqual(await stage.finish(Promise.all(ends), "calls"), ["a!", "b!", "c!", "d!"]);
   });
 
-  it("gets nothing after the time that it would wait, or sooner when it would wait for long", async () => {
+  it("gets an empty response after its wait time, which the server caps at a minute", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: topology } = await stage.topology();
@@ -43,7 +43,7 @@ describe("a topology that waits", () => {
     assert.deepEqual(await stage.finish(forever, "nothing, later", 62_000), []);
   });
 
-  it("shares calls with the others that wait", async () => {
+  it("shares calls evenly with other polling topologies", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -58,7 +58,7 @@ describe("a topology that waits", () => {
     );
   });
 
-  it("that is lost leaves its calls to others, ahead of later ones", async () => {
+  it("has its calls requeued ahead of later ones when it disconnects", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -81,7 +81,7 @@ describe("a topology that waits", () => {
     assert.deepEqual(await stage.finish(Promise.all(ends), "calls"), ["a", "b", "c"]);
   });
 
-  it("that is lost may be the third with a call, and then the call fails", async () => {
+  it("fails a call when it is the third to disconnect while holding it", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -95,7 +95,7 @@ describe("a topology that waits", () => {
     assert.match(await stage.finish(end, "the call"), /^FAILED_REQUEST: Request failed: 3 spouts/);
   });
 
-  it("that is lost with a result on the way elsewhere is not needed: the first answer counts", async () => {
+  it("can still deliver a result after its spout disconnects, and the call is not fetched again", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -112,7 +112,7 @@ describe("a topology that waits", () => {
     assert.deepEqual(again, []);
   });
 
-  it("in Storm's way keeps its calls when its connection ends", async () => {
+  it("with Storm's fetchRequest keeps its calls when its connection closes", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();
@@ -128,7 +128,7 @@ describe("a topology that waits", () => {
     assert.equal(await stage.finish(end, "the call"), "ok");
   });
 
-  it("long arguments come in pushes that are not too long", async () => {
+  it("gets calls with long args in separate responses", async () => {
     const stage = new Stage();
     await stage.serve();
     const { calls: client } = await stage.client();

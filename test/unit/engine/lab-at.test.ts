@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { findLabAt, type Progress } from "../../../labs/engine/index.ts";
 
-it("a command means the unfinished lab in whose folder it is typed, and otherwise the lab that was started last", () => {
+it("a command applies to the unfinished lab of the working folder, or else to the lab started last", () => {
   const labs = new Map([
     ["one", { folder: "/s/lab-1", finishedMs: 5 }],
     ["two", { folder: "/s/lab-2", finishedMs: null }],

@@ -25,12 +25,12 @@ function desk() {
 }
 
 describe("the ports of a lab", () => {
-  it("stay as they are while all of them are free", async () => {
+  it("are unchanged while all of them are free", async () => {
     const { runtime, finish } = desk();
     assert.equal(await finish(portsMove(runtime, lab)), 0);
   });
 
-  it("all move by the same number when one is taken", async () => {
+  it("all shift by the same offset when one is taken", async () => {
     const { runtime, finish } = desk();
     await finish(runtime.net.listen({ port: 8001 }, () => {}));
     assert.equal(await finish(portsMove(runtime, lab)), 10_000);
@@ -41,14 +41,14 @@ describe("the ports of a lab", () => {
     assert.ok(![0, 10_000, 20_000].includes(move) && move > 0, `moved by ${move}`);
   });
 
-  it("move in texts wherever they are a number of their own", () => {
+  it("are replaced in texts only where they are a complete number", () => {
     const text = "clientPort=2181, server.1=127.0.0.1:8001:9001 in 8001/zoo.cfg; 21810, 12181 and 2000 stay";
     const moved = "clientPort=12181, server.1=127.0.0.1:18001:9001 in 18001/zoo.cfg; 21810, 12181 and 2000 stay";
     assert.equal(movePorts(text, lab, 10_000), moved);
     assert.equal(movePorts(text, lab, 0), text);
   });
 
-  it("move in the lab's files and in the folders they lie in", async () => {
+  it("are replaced in the lab's files and folder names", async () => {
     const { runtime, finish } = desk();
     const bytes = (text: string) => new TextEncoder().encode(text);
     await finish(runtime.fs.makeDirectory("/labs/doors/solution/8001"));
@@ -58,8 +58,8 @@ describe("the ports of a lab", () => {
   });
 });
 
-describe("a lab that begins again", () => {
-  it("puts what the student has added aside, beside what was changed", async () => {
+describe("resetting a lab", () => {
+  it("saves the student's added and changed files, without overwriting an earlier backup", async () => {
     const { runtime, finish } = desk();
     const bytes = (text: string) => new TextEncoder().encode(text);
     const given = new Map([["a.cfg", bytes("given")]]);

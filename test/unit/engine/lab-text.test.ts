@@ -28,7 +28,7 @@ because
 `;
 
 describe("a lab's text", () => {
-  it("has a title, what it is about, goals, and steps with hints and a reason", () => {
+  it("is parsed into a title, an introduction, goals, and steps with hints and a reason", () => {
     const text = parseLabText(markdown);
     assert.deepEqual([text.title, text.about, text.goals], ["Title", "About it.", ["one goal", "another"]]);
     const step = text.steps.get("up");
@@ -39,8 +39,8 @@ describe("a lab's text", () => {
   });
 });
 
-describe("what is wrong with a lab as written", () => {
-  it("is told: doubled numbers, missing texts, too few hints", () => {
+describe("the validation of labs", () => {
+  it("reports duplicate labs, missing step texts and too few hints", () => {
     const [lab] = labTable;
     if (lab === undefined) throw new Error("no labs");
     const text = parseLabText(markdown);
@@ -50,7 +50,7 @@ describe("what is wrong with a lab as written", () => {
     assert.ok(faults.includes(`${lab.id}: zh.md does not tell step count`));
   });
 
-  it("is told: imports of what is not published", () => {
+  it("reports imports of storm-lab's internal files", () => {
     const file = (text: string) => new Map([["a.ts", new TextEncoder().encode(text)]]);
     assert.deepEqual(
       foreignImports(

@@ -13,7 +13,7 @@ describe("the half-right answers of the labs", () => {
     assert.deepEqual(labs.flatMap(findFaults), []);
   });
 
-  it("are missed when a step has none, an empty list or an empty reason", () => {
+  it("are reported as missing when a step has none, an empty list or an empty reason", () => {
     const lab = labTable[0] ?? assert.fail("there is a lab");
     const { up = [], count, kill, ...rest } = lab.mistakes;
     assert.deepEqual(findFaults({ ...lab, mistakes: { ...rest, count: [], kill: { none: "" }, guess: up } }), [

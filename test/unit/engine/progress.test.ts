@@ -15,20 +15,20 @@ function after(...events: readonly LabEvent[]) {
 }
 
 describe("progress in a lab", () => {
-  it("is at the step that began last, with what was there before it", () => {
+  it("is at the step that began last, and keeps that step's baseline", () => {
     const progress = after(started, begun);
     assert.equal(progress?.step, "up");
     assert.deepEqual(progress?.steps.get("up")?.baseline, [7]);
   });
 
-  it("is done with a step when a check was met, and stays so", () => {
+  it("marks a step done at its first passed check, even if a later check fails", () => {
     const check = (atMs: number, met: boolean) =>
       ({ v: 1, atMs, lab, event: "checked", step: "up", met, seen: "x" }) as const;
     assert.equal(after(started, begun, check(3, false))?.steps.get("up")?.doneMs, null);
     assert.equal(after(started, begun, check(3, true), check(4, false))?.steps.get("up")?.doneMs, 3);
   });
 
-  it("keeps a prediction and hints; a step that begins again forgets all but hints", () => {
+  it("keeps a prediction and hints, and only the hints after a step is reset", () => {
     const events: LabEvent[] = [
       started,
       begun,
@@ -40,7 +40,7 @@ describe("progress in a lab", () => {
     assert.deepEqual([again?.prediction, again?.doneMs, again?.hints, again?.begunMs], [null, null, 2, 5]);
   });
 
-  it("goes on where it was when the lab is started again, and begins anew after a reset", () => {
+  it("resumes at the same step when the lab is started again, and is cleared by a reset", () => {
     assert.equal(after(started, begun, { ...started, atMs: 9, folder: "/g" })?.step, "up");
     assert.equal(after(started, begun, { ...started, atMs: 9, folder: "/g" })?.folder, "/g");
     assert.equal(after(started, begun, { v: 1, atMs: 9, lab, event: "lab-reset" })?.step, null);
@@ -51,8 +51,8 @@ describe("progress in a lab", () => {
   });
 });
 
-describe("the file of events", () => {
-  it("is read back the same, past a line that a crash has torn", async () => {
+describe("the progress file", () => {
+  it("is read back correctly despite a line that a crash has torn", async () => {
     await using directory = await temporaryDirectory();
     const runtime = realRuntime({ name: "test", self: { command: [] } });
     const file = await ProgressFile.open(runtime, directory.join("labs"));

@@ -69,8 +69,8 @@ async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
 
 const lamp = { start: ["lamp"], name: "lamp", ready: /burns/ };
 
-describe("the proof of a lab without a cluster", () => {
-  it("keeps a command running for the check, and ends it with the proof", async () => {
+describe("the verification of a lab without a cluster", () => {
+  it("keeps a background command running for the check, and stops it at the end", async () => {
     const { isProven, stages, left } = await prove({ starter: [], fails: /^dark/, solution: [lamp] });
     assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
     assert.ok(isProven);
@@ -83,7 +83,7 @@ describe("the proof of a lab without a cluster", () => {
     assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
   });
 
-  it("fails when a check is met where a student begins, or never met", async () => {
+  it("fails when the starter passes the check, or the solution does not", async () => {
     const early = await prove({ starter: [lamp], fails: /^dark/, solution: [] });
     assert.deepEqual([early.isProven, early.stages], [false, ["starter false lit, before: night"]]);
     assert.equal(early.left.length, 1);
@@ -101,7 +101,7 @@ describe("the proof of a lab without a cluster", () => {
     assert.deepEqual([isProven, hasBulb], [true, false]);
   });
 
-  it("fails when a half-right answer passes, or gets other words", async () => {
+  it("fails when a half-right answer passes, or fails with an unexpected message", async () => {
     const proof = { fails: /^dark/, solution: [lamp] };
     const passes = await prove(proof, [{ name: "it", acts: [lamp], fails: /./ }]);
     assert.deepEqual([passes.isProven, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
@@ -109,7 +109,7 @@ describe("the proof of a lab without a cluster", () => {
     assert.deepEqual([other.isProven, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
   });
 
-  it("fails when a half-right answer passes a moment after it got the intended words", async () => {
+  it("fails when a half-right answer passes shortly after it got the expected message", async () => {
     const late = { name: "it", acts: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
     assert.equal(
       (await prove({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),
@@ -117,7 +117,7 @@ describe("the proof of a lab without a cluster", () => {
     );
   });
 
-  it("tells of a command that fails, or ends before it is ready", async () => {
+  it("rejects when a command fails, exits before it is ready, or is stopped without being started", async () => {
     const failed = { code: "SL-LAB-VERIFY" };
     await assert.rejects(prove({ starter: [["fail"]], fails: /^dark/, solution: [] }), failed);
     const early = { start: ["fail"], name: "it", ready: /ready/ };

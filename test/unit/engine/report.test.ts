@@ -41,7 +41,7 @@ async function finishLab() {
 }
 
 describe("lab report", () => {
-  it("has no English in Chinese", async () => {
+  it("contains no English words when it is in Chinese", async () => {
     const report = labReport(lab, text, await finishLab(), "0", "zh");
     assert.match(reportMarkdown(report, "zh"), /开灯 \| 1 分 5 秒 .* 灯亮了/);
     assert.deepEqual(findEnglishWords(reportMarkdown(report, "zh")), []);

@@ -50,8 +50,8 @@ function allActs(options: TreeOptions): Array<readonly [number, string]> {
 
 const byTask = (a: readonly [number, string], b: readonly [number, string]) => a[0] - b[0];
 
-describe("the XORs that workers tell the ackers", () => {
-  it("complete every root exactly once when every tuple is acked, folded or not, in whatever order they come", () => {
+describe("the XOR values that workers send to the ackers", () => {
+  it("complete every root exactly once when all tuples are acked, folded or not, in any order", () => {
     fc.assert(
       fc.property(trees, (options) => {
         const grown = new AckTrees(options);
@@ -63,7 +63,7 @@ describe("the XORs that workers tell the ackers", () => {
     );
   });
 
-  it("complete no root of a tuple that is not acked, many anchors and duplicates of anchors included", () => {
+  it("complete no root of an unacked tuple, also with multiple and duplicate anchors", () => {
     fc.assert(
       fc.property(trees, (options) => {
         const grown = new AckTrees(options);
@@ -80,7 +80,7 @@ describe("the XORs that workers tell the ackers", () => {
     );
   });
 
-  it("are fewer when folded, and say the same", () => {
+  it("need fewer messages when folded, and complete the same roots", () => {
     const options = { seed: 3, workers: 1, roots: 2, emits: 30 };
     const folded = new AckTrees({ ...options, folding: true });
     folded.runUntil(0);

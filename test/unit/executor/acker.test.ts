@@ -45,7 +45,7 @@ class Bench {
 }
 
 describe("the acker's ledger", () => {
-  it("acks when all edges have come twice (Storm, Acking framework implementation)", () => {
+  it("acks a root when every edge id has arrived twice (Storm, Acking framework implementation)", () => {
     const bench = new Bench();
     bench.tell(ackInit, 1, 2, 0x10, 0x20, spoutTask);
     bench.tell(ackAck, 1, 2, 0x10 ^ 0x3, 0x20 ^ 0x4);
@@ -55,7 +55,7 @@ describe("the acker's ledger", () => {
     assert.deepEqual(bench.told, [[spoutTask, ackAck, [1, 2, 25]]]);
   });
 
-  it("is not content with one half of the 64 bits", () => {
+  it("does not ack until all 64 bits of the XOR are 0", () => {
     const bench = new Bench();
     bench.tell(ackInit, 1, 2, 0x10, 0x20, spoutTask);
     bench.tell(ackAck, 1, 2, 0x10, 0);
@@ -65,7 +65,7 @@ describe("the acker's ledger", () => {
     assert.equal(bench.told.length, 1);
   });
 
-  it("waits for an init that acks have overtaken", () => {
+  it("waits for an init that arrives after its acks", () => {
     const bench = new Bench();
     bench.tell(ackAck, 1, 2, 0x10, 0x20);
     bench.tell(ackAck, 1, 2, 0, 0);
@@ -74,7 +74,7 @@ describe("the acker's ledger", () => {
     assert.deepEqual(bench.told, [[spoutTask, ackAck, [1, 2, 0]]]);
   });
 
-  it("does not take an XOR of 0 for complete before the init has come", () => {
+  it("does not treat an XOR of 0 as complete before the init arrives", () => {
     const bench = new Bench();
     bench.tell(ackAck, 1, 2, 5, 5);
     bench.tell(ackAck, 1, 2, 5, 5);
@@ -98,7 +98,7 @@ describe("the acker's ledger", () => {
     assert.deepEqual(bench.told, [[spoutTask, ackFail, [1, 2, 0]]]);
   });
 
-  it("fails as soon as the init comes, when the fail has overtaken it", () => {
+  it("fails a root when its init arrives after a fail", () => {
     const bench = new Bench();
     bench.tell(ackFail, 1, 2);
     assert.deepEqual(bench.told, []);
@@ -106,7 +106,7 @@ describe("the acker's ledger", () => {
     assert.deepEqual(bench.told, [[spoutTask, ackFail, [1, 2, 0]]]);
   });
 
-  it("tells once: what comes after an ack or a fail changes nothing", () => {
+  it("notifies the spout once, and ignores later messages for a failed root", () => {
     const bench = new Bench();
     bench.tell(ackInit, 1, 2, 1, 1, spoutTask);
     bench.tell(ackFail, 1, 2);
@@ -135,7 +135,7 @@ describe("the acker's ledger", () => {
 });
 
 describe("the acker's time-outs", () => {
-  it("forget a root at the third rotation, without a word (Storm's three buckets)", () => {
+  it("drop a root at the third rotation, without notifying the spout (Storm's three buckets)", () => {
     const bench = new Bench();
     bench.tell(ackInit, 1, 2, 1, 1, spoutTask);
     bench.tick();
@@ -146,7 +146,7 @@ describe("the acker's time-outs", () => {
     assert.deepEqual(bench.told, [], "the ledger begins anew, with no spout to tell");
   });
 
-  it("still know a root after two rotations", () => {
+  it("keep a root through two rotations", () => {
     const bench = new Bench();
     bench.tell(ackInit, 1, 2, 1, 1, spoutTask);
     bench.tick();
@@ -155,7 +155,7 @@ describe("the acker's time-outs", () => {
     assert.deepEqual(bench.told, [[spoutTask, ackAck, [1, 2, 0]]]);
   });
 
-  it("start anew at resetTimeout, which is passed on to the spout", () => {
+  it("restart on resetTimeout, which is forwarded to the spout", () => {
     const bench = new Bench();
     bench.tell(ackInit, 1, 2, 1, 1, spoutTask);
     for (let round = 0; round < 5; round++) {
@@ -170,7 +170,7 @@ describe("the acker's time-outs", () => {
     );
   });
 
-  it("ignore resetTimeout for a root that is not known, or whose spout is not", () => {
+  it("ignore resetTimeout for an unknown root, or before its init", () => {
     const bench = new Bench();
     bench.tell(ackResetTimeout, 1, 2);
     bench.tell(ackAck, 3, 4, 1, 1);
@@ -196,7 +196,7 @@ describe("the acker as the student's part in lab 15", () => {
   }
 
   for (const world of Object.keys(part.worlds))
-    it(`keeps every promise in the world "${world}"`, async () => {
+    it(`keeps every invariant in the scenario "${world}"`, async () => {
       const load = () => Promise.resolve({ acker });
       assert.equal((await new Trial(part).verdict(load, load, world, 500)).broken, null);
     });

@@ -20,7 +20,7 @@ describe("an executor's queue", () => {
     return { queue: new ExecutorQueue(highMark, pressure, loop), told };
   }
 
-  it("says once that it is full, at its high mark, and once that it has drained, at half of it", () => {
+  it("signals full once at its high-water mark, and drained once at half of it", () => {
     const { queue, told } = queueOf(10);
     for (let i = 0; i < 9; i++) queue.push(tuple(i));
     assert.deepEqual(told, []);
@@ -35,7 +35,7 @@ describe("an executor's queue", () => {
     assert.deepEqual(told, ["full", "drained"]);
   });
 
-  it("takes what comes beyond its mark, and keeps the order while it grows", () => {
+  it("accepts tuples beyond its high-water mark, and keeps their order while it grows", () => {
     const { queue } = queueOf(10);
     let next = 0;
     for (let i = 0; i < 2000; i++) {
@@ -47,7 +47,7 @@ describe("an executor's queue", () => {
     assert.equal(queue.size, 0);
   });
 
-  it("with room for one alone is full with one and drained with none", () => {
+  it("of capacity 1 is full with one tuple and drained with none", () => {
     const { queue, told } = queueOf(1);
     queue.push(tuple(1));
     queue.shift();
@@ -94,7 +94,7 @@ function flood(
 
 describe("back-pressure", () => {
   for (const workers of [1, 3]) {
-    it(`holds the spout behind a slow bolt two hops away, with ${workers} worker(s)`, async () => {
+    it(`throttles the spout for a slow bolt two hops away, with ${workers} worker(s)`, async () => {
       const cluster = new VirtualCluster();
       const { topology, counts } = flood(cluster, 3);
       const running = await cluster.submit(topology, {
@@ -116,7 +116,7 @@ describe("back-pressure", () => {
     });
   }
 
-  it("between workers holds by what the tasks say, not only by what the outboxes hold", async () => {
+  it("throttles a spout by the status of remote tasks, not only by full outboxes", async () => {
     const cluster = new VirtualCluster();
     const { topology, counts } = flood(cluster, 1);
     const running = await cluster.submit(topology, {
@@ -133,7 +133,7 @@ describe("back-pressure", () => {
     await cluster.finish(running.kill(), "killed");
   });
 
-  it("lets a cycle go on: its members never wait for one another", async () => {
+  it("does not deadlock a cycle of bolts", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     let [next, done] = [0, 0];
@@ -161,7 +161,7 @@ describe("back-pressure", () => {
     assert.equal(done, 300);
   });
 
-  it("lets a bolt that feeds itself go on", async () => {
+  it("does not deadlock a bolt that subscribes to itself", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     let [emitted, done] = [false, 0];
@@ -190,7 +190,7 @@ describe("back-pressure", () => {
     assert.equal(done, 2 ** 13 - 1);
   });
 
-  it("does not hold acks: a full spout's queue or acker never stops a bolt", async () => {
+  it("does not block acks: a full spout queue or acker queue never stops a bolt", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     let [next, acked] = [0, 0];

@@ -179,7 +179,7 @@ describe("emit refuses", () => {
 });
 
 describe("emit", () => {
-  it("returns the tasks that the tuple went to, over all subscribers", async () => {
+  it("returns the target tasks of all subscribers", async () => {
     const cluster = new VirtualCluster();
     const returned: unknown[] = [];
     const builder = new TopologyBuilder();
@@ -201,7 +201,7 @@ describe("emit", () => {
     assert.deepEqual(returned, [[2, 3, 4, 5], [2, 3, 4, 5], [], []]);
   });
 
-  it("takes null, and every falsy value but undefined, for a value", async () => {
+  it("accepts null and every other falsy value except undefined", async () => {
     const cluster = new VirtualCluster();
     const values = [[null], [0], [""], [false], [Number.NaN]];
     const got: unknown[] = [];

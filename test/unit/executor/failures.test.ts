@@ -15,7 +15,7 @@ const numbers = (count: number) => Array.from({ length: count }, (_, index) => [
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
 describe("errors of user code", () => {
-  it("stay the error of the run when a clean-up fails afterwards, and each clean-up runs once", async () => {
+  it("are not hidden by a cleanup that fails afterwards, and each cleanup runs once", async () => {
     let cleanups = 0;
     const source = spout({
       declares: ["v"],
@@ -179,7 +179,7 @@ describe("errors of user code", () => {
     }
   }
 
-  it("that are no Error are shown as they are", async () => {
+  it("are reported even when the thrown value is not an Error", async () => {
     const cluster = new VirtualCluster();
     const throwing = bolt({
       execute: () => {
@@ -192,7 +192,7 @@ describe("errors of user code", () => {
     );
   });
 
-  it("stop everything: after the first nothing else of the worker is executed", async () => {
+  it("stop the worker: nothing is executed after the first", async () => {
     const cluster = new VirtualCluster();
     let thrown = 0;
     const throwing = bolt({
@@ -208,7 +208,7 @@ describe("errors of user code", () => {
     assert.equal(cluster.errors.length, 1);
   });
 
-  it("of which a FailedException of a basic bolt is only the failure of its tuple", async () => {
+  it("fail only the tuple when a basic bolt throws FailedException", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const tries = new Map<number, number>();
@@ -231,7 +231,7 @@ describe("errors of user code", () => {
     );
   });
 
-  it("that are reported leave the topology running", async () => {
+  it("passed to reportError leave the topology running", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({
@@ -248,7 +248,7 @@ describe("errors of user code", () => {
     );
   });
 
-  it("in a custom grouping end the topology: in prepare, in the choice, and by a task that is no target", async () => {
+  it("in a custom grouping end the topology: in prepare, in chooseTasks, or for an invalid target", async () => {
     const groupings = [
       {
         prepare: () => {
@@ -276,7 +276,7 @@ describe("errors of user code", () => {
     }
   });
 
-  it("in a reading of theirs, a published value or a gauge, end the topology when it is read", async () => {
+  it("in the callback of a published value or a gauge end the topology", async () => {
     for (const what of ["publish", "gauge"]) {
       const cluster = new VirtualCluster();
       const read = (): number => {

@@ -78,7 +78,7 @@ describe("partial key grouping", () => {
     assert.deepEqual(javaRandomPair(42, 16), [11, 0]);
   });
 
-  it("has two candidates for a key, always the same, and never twice the same one", () => {
+  it("has two distinct, stable candidate tasks for each key", () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 2, max: 30 }), (seed, count) => {
         const [first, second] = javaRandomPair(seed, count);
@@ -118,7 +118,7 @@ describe("partial key grouping", () => {
 });
 
 describe("shuffle grouping", () => {
-  it("without load awareness goes round a list that was shuffled once: every task gets the same number", () => {
+  it("without load awareness cycles through a list shuffled once, so all tasks get equal shares", () => {
     const route = new ShuffleRoute(targets(7), ids());
     const first = Array.from({ length: 7 }, () => route.pick());
     assert.deepEqual(first.toSorted(), [0, 1, 2, 3, 4, 5, 6]);
@@ -130,12 +130,12 @@ describe("shuffle grouping", () => {
     }
   });
 
-  it("with equal loads is even", () => {
+  it("distributes evenly when loads are equal", () => {
     const counts = histogram(new LoadAwareShuffleRoute(targets(4), ids(), bounds), 4000);
     assert.deepEqual(counts, [1000, 1000, 1000, 1000]);
   });
 
-  it("takes from a loaded task in favour of the idle ones, and gives back when it has recovered", () => {
+  it("shifts tuples from a loaded task to idle ones, and back when it has recovered", () => {
     const route = new LoadAwareShuffleRoute(targets(4), ids(), bounds);
     for (let second = 0; second < 8; second++) route.refreshLoad((taskId) => (taskId === 11 ? 0.5 : 0), 0);
     const [loaded = 0, ...idle] = histogram(route, 4000);
@@ -155,7 +155,7 @@ describe("shuffle grouping", () => {
     assert.deepEqual(histogram(new LoadAwareShuffleRoute(targets(4, 2), ids(), bounds), 1000), [500, 500, 0, 0]);
   });
 
-  it("widens when the mean load here passes the higher bound, and narrows below the lower one", () => {
+  it("includes remote tasks above the higher load bound, and drops them below the lower bound", () => {
     const route = new LoadAwareShuffleRoute(targets(4, 2), ids(), bounds);
     const used = () => histogram(route, 2000).filter((count) => count > 0).length;
     route.refreshLoad((taskId) => (taskId <= 12 ? 0.8 : 0), 0);
@@ -168,7 +168,7 @@ describe("shuffle grouping", () => {
     assert.equal(used(), 2);
   });
 
-  it("widens, too, when this worker has no time left, however short its queues", () => {
+  it("includes remote tasks when this worker is busy, even if its queues are short", () => {
     const route = new LoadAwareShuffleRoute(targets(4, 2), ids(), bounds);
     const used = () => histogram(route, 2000).filter((count) => count > 0).length;
     route.refreshLoad(() => 0, 0.9);
@@ -177,30 +177,30 @@ describe("shuffle grouping", () => {
     assert.equal(used(), 2);
   });
 
-  it("uses all tasks when none is here", () => {
+  it("uses all tasks when none is local", () => {
     assert.equal(histogram(new LoadAwareShuffleRoute(targets(3), ids(), bounds), 999).filter((n) => n > 0).length, 3);
   });
 });
 
 describe("the other groupings", () => {
-  it("all: every task", () => {
+  it("all: picks every task", () => {
     const route = new AllRoute(targets(3));
     assert.equal(route.pick(), -1);
     assert.deepEqual(route.picked, [0, 1, 2]);
   });
 
-  it("global: the lowest task id", () => {
+  it("global: picks the lowest task id", () => {
     assert.equal(new GlobalRoute(targets(3)).pick(), 0);
   });
 
-  it("none: uniform and independent draws", () => {
+  it("none: picks tasks uniformly and independently at random", () => {
     const route = new NoneRoute(targets(4), ids(5));
     for (const count of histogram(route, 8000)) assert.ok(count > 1700 && count < 2300, `${count} of 8000`);
     const repeats = Array.from({ length: 1000 }, () => route.pick()).filter((pick, at, all) => pick === all[at - 1]);
     assert.ok(repeats.length > 150, "a draw does not avoid the one before");
   });
 
-  it("custom: the tasks that the author's grouping names, none among them", () => {
+  it("custom: picks the tasks that chooseTasks returns, which may be none", () => {
     const seen: unknown[] = [];
     const grouping = {
       prepare: () => {},
@@ -220,12 +220,12 @@ describe("the other groupings", () => {
     ]);
   });
 
-  it("custom: a task that is no target is refused by name", () => {
+  it("custom: throws, naming the task, when chooseTasks returns one that is not a target", () => {
     const route = new CustomRoute(targets(2), { prepare: () => {}, chooseTasks: () => [99] }, 5);
     assert.throws(() => route.pick([]), /task 99/);
   });
 
-  it("custom: hears of loads once a second, if it wants to", () => {
+  it("custom: passes the loads to refreshLoad, if the grouping has that method", () => {
     const loads: number[] = [];
     const refreshLoad = (mapping: { load(taskId: number): number }) => void loads.push(mapping.load(11));
     new CustomRoute(targets(2), { prepare: () => {}, chooseTasks: () => [], refreshLoad }, 5).refreshLoad(() => 0.25);

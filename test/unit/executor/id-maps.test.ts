@@ -18,7 +18,7 @@ const runs = { numRuns: 300 };
 const named = ([hi, lo]: readonly [number, number]) => `${hi} ${lo}`;
 
 describe("LongMap", () => {
-  it("is a Map, whatever the keys", () => {
+  it("behaves like a Map for any keys", () => {
     fc.assert(
       fc.property(steps, (all) => {
         const map = new LongMap<{ value: number }>();
@@ -45,7 +45,7 @@ describe("LongMap", () => {
     );
   });
 
-  it("keeps thousands of entries through growth, and gives each back once", () => {
+  it("keeps thousands of entries while it grows, and removes each exactly once", () => {
     const map = new LongMap<number>();
     for (let i = 1; i <= 5000; i++) map.set(i << 20, i % 7, i);
     assert.equal(map.size, 5000);
@@ -56,7 +56,7 @@ describe("LongMap", () => {
 });
 
 describe("RotatingMap", () => {
-  it("is a row of Maps of which the oldest falls off", () => {
+  it("behaves like a list of Maps whose oldest is dropped at each rotation", () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 4 }), steps, (buckets, all) => {
         const map = new RotatingMap<{ value: number }>(buckets);

@@ -6,7 +6,7 @@ import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
-describe("the life of components (Storm, Concepts)", () => {
+describe("the lifecycle of components (Storm, Concepts)", () => {
   it("bolts are prepared before spouts are opened; spouts are closed before bolts are cleaned up", async () => {
     const cluster = new VirtualCluster();
     const events: string[] = [];
@@ -28,7 +28,7 @@ describe("the life of components (Storm, Concepts)", () => {
     assert.deepEqual(events, ["prepare", "prepare", "open", "activate", "deactivate", "close", "cleanup", "cleanup"]);
   });
 
-  it("no tuple is executed, and no spout asked, before every component of the worker is ready", async () => {
+  it("neither execute nor nextTuple is called before every component of the worker is ready", async () => {
     const cluster = new VirtualCluster();
     let ready = false;
     const source: SpoutScript = {
@@ -67,7 +67,7 @@ describe("the life of components (Storm, Concepts)", () => {
     assert.equal(executed, 1);
   });
 
-  it("a spout that has nothing for long is asked ever less often, one that has something at once again", async () => {
+  it("nextTuple is called less often while a spout is idle, and promptly again once it emits", async () => {
     const cluster = new VirtualCluster();
     let asked = 0;
     let waiting = 0;
@@ -94,7 +94,7 @@ describe("the life of components (Storm, Concepts)", () => {
     assert.ok((await askedWithin(10)) >= 4);
   });
 
-  it("a deactivated spout is not asked for tuples, yet hears its acks; activated, it goes on", async () => {
+  it("a deactivated spout gets acks but no nextTuple calls, and resumes when it is activated", async () => {
     const cluster = new VirtualCluster();
     const counts = { emitted: 0, acked: 0, activated: 0, deactivated: 0 };
     const source: SpoutScript = {
@@ -119,7 +119,7 @@ describe("the life of components (Storm, Concepts)", () => {
     await cluster.finish(topology.kill(), "killed");
   });
 
-  it("closes and cleans up the rest when one of them throws while it is closed", async () => {
+  it("the other components are still closed and cleaned up when one throws during shutdown", async () => {
     const cluster = new VirtualCluster();
     const closed: string[] = [];
     const builder = new TopologyBuilder();
@@ -157,7 +157,7 @@ describe("the life of components (Storm, Concepts)", () => {
     assert.deepEqual(closed.toSorted(), wanted);
   });
 
-  it("nothing of a killed topology runs on: no execute, no timer, no ack", async () => {
+  it("a killed topology gets no more calls of nextTuple, ack or fail", async () => {
     const cluster = new VirtualCluster();
     let events = 0;
     const source: SpoutScript = {

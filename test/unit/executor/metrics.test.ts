@@ -12,7 +12,7 @@ import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 
 describe("the metrics of a run", () => {
-  it("count exactly, whatever the sample rate: emitted once an emit, transferred once a target", async () => {
+  it("are exact at any sample rate: emitted counts each emit, transferred each target", async () => {
     for (const rate of [0.05, 1]) {
       const cluster = new VirtualCluster();
       const builder = new TopologyBuilder();
@@ -38,7 +38,7 @@ describe("the metrics of a run", () => {
     }
   });
 
-  it("tell the times of execute, process and the whole tree, and the share of time spent executing", async () => {
+  it("report the execute, process and complete latencies, and the capacity", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     builder.setSpout("s", listSpout(numbers(100), new ListRecord()));
@@ -67,7 +67,7 @@ describe("the metrics of a run", () => {
   });
 });
 
-describe("durations", () => {
+describe("latency statistics", () => {
   it("have the mean of what was recorded, and quantiles within 7 %, or a microsecond", () => {
     fc.assert(
       fc.property(
@@ -88,7 +88,7 @@ describe("durations", () => {
     );
   });
 
-  it("add up as if they had been recorded in one place", () => {
+  it("merge to the same result as one recorder of all samples", () => {
     const all = [5, 80, 80, 3000, 1, 0, 999_999_999];
     const [one, first, second] = [new InputStats().execute, new InputStats().execute, new InputStats().execute];
     for (const [index, us] of all.entries()) {
@@ -100,7 +100,7 @@ describe("durations", () => {
     assert.equal(quantileMs(noLatency, 0.99), 0);
   });
 
-  it("are sampled at one random place in every so many", () => {
+  it("sample exactly one random tuple in each block of 1/rate tuples", () => {
     let draws = 0;
     const sampler = new Sampler(0.05, (bound) => {
       assert.equal(bound, 20);
@@ -152,7 +152,7 @@ describe("the sum of a component's tasks", () => {
     );
   });
 
-  it("adds the author's counters, and keeps a gauge of each task", () => {
+  it("adds the user's counters, and keeps a gauge for each task", () => {
     const summed = componentMetrics(
       [
         task(1, { counters: { long: 2, constructor: 1 }, gauges: { size: 7 } }),
@@ -164,7 +164,7 @@ describe("the sum of a component's tasks", () => {
     assert.deepEqual(summed.b?.gauges, { size: { 1: 7, 2: 8 }, age: { 2: 1 } });
   });
 
-  it("keeps components apart whose ids are names of JavaScript's own", () => {
+  it("handles component ids such as constructor and toString", () => {
     const summed = componentMetrics(
       [task(1, { componentId: "constructor", executed: 2 }), task(2, { componentId: "toString", executed: 3 })],
       1,

@@ -107,12 +107,12 @@ describe("an asynchronous execute", () => {
     assert.notDeepEqual(finished, numbers(40).flat(), "later ones took less time");
   });
 
-  it("overlaps with those of the other tasks of its executor only through the bound of each", async () => {
+  it("is limited by max.in.flight for each task when an executor has several tasks", async () => {
     const { most } = await overlapOf({ "storm-lab.task.execute.max.in.flight": 2 }, 3);
     assert.ok(most >= 2 && most <= 6, `${most} at once`);
   });
 
-  it("that rejects ends the topology with what it was rejected with", async () => {
+  it("that rejects ends the topology with that error", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     builder.setSpout("s", listSpout(numbers(3), new ListRecord()));
@@ -166,7 +166,7 @@ describe("an asynchronous execute", () => {
     );
   });
 
-  it("may answer anything that is no promise, such as what emit returned", async () => {
+  it("may return a value that is not a promise, such as the result of emit", async () => {
     const cluster = new VirtualCluster();
     const got: number[] = [];
     const builder = new TopologyBuilder();
@@ -241,7 +241,7 @@ describe("an asynchronous nextTuple", () => {
     );
   });
 
-  it("that emits nothing is asked again after the wait strategy's time, not at once", async () => {
+  it("that emits nothing is called again after the wait strategy's delay, not at once", async () => {
     const cluster = new VirtualCluster();
     let calls = 0;
     const builder = new TopologyBuilder();

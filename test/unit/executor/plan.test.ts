@@ -44,7 +44,7 @@ describe("the plan of a topology", () => {
     assert.throws(() => componentOf(planned, 0));
   });
 
-  it("takes executors as a rebalance has cut them, and keeps the tasks", () => {
+  it("uses the executor ranges of a rebalance, and keeps the task ids", () => {
     const builder = new TopologyBuilder();
     builder.setSpout("s", source, 2);
     builder.setBolt("b", sink, 2).shuffleGrouping("s").setNumTasks(4);
@@ -140,7 +140,7 @@ describe("the plan of a topology", () => {
     );
   });
 
-  it("numbers streams by their place, so that every worker knows a stream by its number", () => {
+  it("numbers streams deterministically by their index, so that all workers agree", () => {
     const planned = plan([
       ["a", 1],
       ["b", 1],
@@ -159,7 +159,7 @@ describe("the plan of a topology", () => {
     assert.equal(new Set(named(planned)).size, planned.streams.length);
   });
 
-  it("puts a component's conf on top of the topology's, and that on top of the defaults", () => {
+  it("lets a component's conf override the topology's and the defaults, except the message timeout", () => {
     const builder = new TopologyBuilder();
     // The time-out counts for the whole topology alone.
     const own = { "topology.message.timeout.secs": 3, "own.key": 1 };

@@ -9,7 +9,7 @@ const numbers = (count: number) => Array.from({ length: count }, (_, index) => [
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
 describe("guaranteed processing (Storm, Guaranteeing message processing)", () => {
-  it("“fully processed when the tuple tree has been exhausted”: ack comes after the last of the tree", async () => {
+  it("the spout's ack is called only after the last tuple of the tree is acked", async () => {
     const cluster = new VirtualCluster();
     const events: string[] = [];
     const builder = new TopologyBuilder();
@@ -56,7 +56,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     assert.deepEqual(events, ["split", "leaf 0", "leaf 1", "leaf 2", "acked id"]);
   });
 
-  it("“considered failed when its tree of messages fails to be fully processed within a specified timeout”: 1 to 2 time-outs", async () => {
+  it("a tuple whose tree is incomplete fails after 1 to 2 message timeouts", async () => {
     for (const startMs of [0, 1500, 2900]) {
       const cluster = new VirtualCluster();
       let [emitMs, failMs, calls] = [0, 0, 0];
@@ -82,7 +82,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     }
   });
 
-  it("“the tuple … can be replayed”: what fails and is emitted again is acked in the end", async () => {
+  it("a failed tuple that is replayed is eventually acked", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const tries = new Map<number, number>();
@@ -125,7 +125,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     assert.deepEqual([record.acks.toSorted(), record.fails], [[0, 2], [1]]);
   });
 
-  it("“fail immediately”: fail does not wait for the time-out, nor for the rest of the tree", async () => {
+  it("fail reaches the spout at once, without waiting for the timeout or the rest of the tree", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
@@ -137,7 +137,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     assert.ok(cluster.world.nowMs < 1000, `${cluster.world.nowMs} ms`);
   });
 
-  it("“anchored to more than one input tuple”: a join that fails fails every tree it belongs to", async () => {
+  it("a failed tuple with several anchors fails every tree that it belongs to", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const held: Tuple[] = [];
@@ -163,7 +163,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     assert.deepEqual(record.acks, [2]);
   });
 
-  it("“unanchored”: a tuple emitted without an anchor is no part of the tree", async () => {
+  it("an unanchored tuple that fails does not fail the spout's tuple", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
@@ -186,7 +186,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     assert.equal(record.fails.length, 0);
   });
 
-  it("“every tuple you process must be acked or failed”: a second ack or fail changes nothing but what is counted", async () => {
+  it("a further ack or fail of a finished tuple changes only the bolt's counters", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({
@@ -240,8 +240,8 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
   });
 });
 
-describe("time-outs", () => {
-  it("start anew with resetTimeout, as often as it is called", async () => {
+describe("message timeouts", () => {
+  it("restart at each call of resetTimeout", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({
@@ -259,7 +259,7 @@ describe("time-outs", () => {
     assert.ok(cluster.world.nowMs > 9000);
   });
 
-  it("do not come when topology.enable.message.timeouts is false", async () => {
+  it("do not fire when topology.enable.message.timeouts is false", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({ execute: (tuple, out) => void cluster.runtime.timers.after(20_000, () => out.ack(tuple)) });
@@ -270,7 +270,7 @@ describe("time-outs", () => {
     assert.deepEqual([record.acks, record.fails], [[0], []]);
   });
 
-  it("make a late ack worthless: the tuple has failed, and is not acked as well", async () => {
+  it("fail a tuple once, and its late ack is ignored", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({ execute: (tuple, out) => void cluster.runtime.timers.after(2500, () => out.ack(tuple)) });
@@ -282,7 +282,7 @@ describe("time-outs", () => {
     await cluster.finish(topology.kill(), "killed");
   });
 
-  it("come again and again for a bolt that never acks: every replay fails", async () => {
+  it("fail every replay when a bolt never acks", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const topology = await cluster.submit(pair(listSpout(numbers(3), record), bolt({ execute: () => {} })), {

@@ -36,7 +36,7 @@ describe("the id of a new root", () => {
     );
   });
 
-  it("stays as it was drawn when its acker is here already, or when all are elsewhere", () => {
+  it("is unchanged when its acker is already local, or when no acker is local", () => {
     fc.assert(
       fc.property(half, half, fc.array(fc.boolean(), { maxLength: 9 }), (hi, lo, here) => {
         const needless = !here.includes(true) || here[ackerOf(hi, lo, here.length)] === true;
@@ -46,7 +46,7 @@ describe("the id of a new root", () => {
     );
   });
 
-  it("gives up no more randomness than the choice of an acker", () => {
+  it("loses no more randomness than the choice of an acker requires", () => {
     const acks = acksWith([false, true]);
     const seen = new Set<number>();
     for (let lo = 0; lo < 1000; lo++) seen.add(acks.lowHalf(12345, lo));

@@ -9,7 +9,7 @@ const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 
 describe("topology.max.spout.pending", () => {
-  it("is a limit of the executor, for each of its tasks: one uses what the other leaves, as in Storm", async () => {
+  it("is pooled among the tasks of an executor, as in Storm", async () => {
     const cluster = new VirtualCluster();
     const emitted = [0, 0];
     const source = spout(() => {
@@ -90,7 +90,7 @@ describe("exhausted()", () => {
     assert.deepEqual(got, [0, 1, 2, 3]);
   });
 
-  it("no longer holds when the spout emits again, or when a tuple of its fails", async () => {
+  it("is cancelled when the spout emits again, or when one of its tuples fails", async () => {
     const cluster = new VirtualCluster();
     let [calls, failed] = [0, false];
     const source = spout({

@@ -63,7 +63,7 @@ describe("tick tuples (Storm, topology.tick.tuple.freq.secs)", () => {
 });
 
 describe("task hooks (Storm, Hooks)", () => {
-  it("see every emit, ack, fail and execute of their task, and its end", async () => {
+  it("are called for every emit, ack, fail and execute of their task, and for prepare and cleanup", async () => {
     const cluster = new VirtualCluster();
     const seen: string[] = [];
     const hook = (name: string): TaskHook => ({

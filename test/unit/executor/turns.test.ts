@@ -35,8 +35,8 @@ function turnOf(options: { readonly sends: boolean; readonly steps: number; read
   return { more, steps, flushes, busyMs: Math.round(turns.takeBusyMs() * 10) / 10, busyAgain: turns.takeBusyMs() };
 }
 
-describe("a turn", () => {
-  it("goes on while there is something to do, then lets go what was sent", () => {
+describe("a turn of the executor loop", () => {
+  it("runs until no work is left, then flushes once", () => {
     assert.deepEqual(turnOf({ sends: false, steps: 3 }), {
       more: false,
       steps: 3,
@@ -46,14 +46,14 @@ describe("a turn", () => {
     });
   });
 
-  it("ends to serve I/O when it has taken long", () => {
+  it("yields to I/O after about 2 ms", () => {
     const { more, steps, flushes } = turnOf({ sends: false, steps: 1000 });
     assert.equal(more, true);
     assert.ok(steps >= 20 && steps <= 21, `${steps} steps of 0.1 ms`);
     assert.equal(flushes, 1);
   });
 
-  it("ends sooner when other workers could begin with what it has for them", () => {
+  it("yields sooner when it has tuples to send to other workers", () => {
     const { more, steps, flushes } = turnOf({ sends: true, steps: 1000 });
     assert.equal(more, true);
     assert.ok(steps >= 5 && steps <= 6, `${steps} steps of 0.1 ms`);
@@ -66,7 +66,7 @@ describe("a turn", () => {
   });
 });
 
-describe("an executor whose bolt answers later", () => {
+describe("an executor that an asynchronous bolt resumes", () => {
   /** Returns how many steps are possible after a turn, before the executor must wait for the next turn. Each step takes 0.1 ms. */
   function stepsBetween(turns: Turns, advance: () => void): number {
     let steps = 0;
@@ -89,7 +89,7 @@ describe("an executor whose bolt answers later", () => {
     return { turns, world };
   }
 
-  it("goes on between two turns, no longer than a turn", () => {
+  it("runs between two turns for no longer than one turn", () => {
     const { turns, world } = idleTurns();
     const advance = () => {
       world.nowMs += 0.1;
@@ -101,7 +101,7 @@ describe("an executor whose bolt answers later", () => {
     assert.ok(stepsBetween(turns, advance) >= 20);
   });
 
-  it("comes to an end where time stands still, and takes no step after a failure", () => {
+  it("stops after 4096 steps when the clock stands still, and takes no step after a failure", () => {
     const { turns } = idleTurns();
     assert.equal(
       stepsBetween(turns, () => {}),

@@ -89,7 +89,7 @@ async function made(more: string): Promise<Bolt> {
 }
 
 describe("a topology in YAML", () => {
-  it("has Storm's groupings, loads and confs", async () => {
+  it("supports Storm's groupings, resource loads and confs", async () => {
     const { name, conf, topology } = await build(`
 name: all
 config: { topology.workers: 3 }
@@ -136,7 +136,7 @@ streams:
     assert.deepEqual(grouping.chooseTasks(1, []), [7]);
   });
 
-  it("has windows, as Storm's example of them", async () => {
+  it("supports windowed bolts, as in Storm's sliding window example", async () => {
     const { topology } = await build(`
 name: sliding-window-topology
 components:
@@ -158,7 +158,7 @@ streams:
     });
   });
 
-  it("may be of processes alone, which Apache Storm can run as it is", async () => {
+  it("may consist of shell components only, which become Storm's own ShellComponents", async () => {
     const { topology } = await build(`
 name: shell
 spouts:
@@ -190,7 +190,7 @@ streams:
     assert.equal(common?.json_conf, '{"split.by":[" "]}');
   });
 
-  it("leaves out a bolt that no stream leads to, and says so", async () => {
+  it("omits a bolt without an input stream, with a warning", async () => {
     const text = bolt(`className: ${log}`).replace("bolts:", `bolts:\n  - { id: alone, className: ${log} }`);
     const { components, warnings } = (await build(text)).topology.description;
     assert.deepEqual(
@@ -201,8 +201,8 @@ streams:
   });
 });
 
-describe("an object", () => {
-  it("gets long whole numbers to the digit, also after the way to a worker", async () => {
+describe("an object defined in Flux", () => {
+  it("gets long integers with every digit, also on a worker", async () => {
     const definition = bolt(
       "className: ./b.ts#Bolt\nconstructorArgs: [123456789012345678]\nconfig: { id: 123456789012345678 }",
     );
@@ -217,7 +217,7 @@ describe("an object", () => {
     }
   });
 
-  it("gets its arguments, properties and calls, with components for references", async () => {
+  it("gets its constructor args, properties and config methods, with references resolved", async () => {
     const { args, calls, field } =
       await made(`constructorArgs: [a, { ref: one }, { reflist: [one, one] }, { ref: a, b: c }]
 properties: [{ name: size, value: 3 }, { name: field, ref: one }]
@@ -231,31 +231,31 @@ configMethods: [{ name: with }, { name: with, args: [x, { ref: one }] }]`);
     assert.deepEqual(calls[2], ["x", one]);
   });
 
-  it("comes from a factory where there are no arguments for a constructor", async () => {
+  it("is created by its factory method when there are no constructor args", async () => {
     assert.deepEqual((await made("factory: made\nfactoryArgs: [1]")).args, ["by the factory", 1]);
   });
 
-  it("is made anew each time", async () => {
+  it("is created as an instance of its className", async () => {
     const { topology } = await build(bolt("className: ./b.ts#Bolt"));
     assert.ok(topology.makeComponent("b") instanceof Bolt);
   });
 });
 
 describe("a topology source", () => {
-  it("is an object whose method makes the topology from the config", async () => {
+  it("may be an object whose method builds the topology from the config", async () => {
     const source = "topologySource: { className: ./b.ts#Source, constructorArgs: [id] }";
     const { name, conf, topology } = await build(`name: a\nconfig: { b: 1 }\n${source}`);
     assert.deepEqual([name, conf, topology.description.components[0]?.id], ["a", { b: 1 }, "id1"]);
   });
 
-  it("is a topology module, under the file's name and conf", async () => {
+  it("may be a topology module, whose conf the file's config overrides", async () => {
     const source = "topologySource: { className: ./b.ts, constructorArgs: [7] }";
     const { name, conf } = await build(`config: { topology.workers: 2 }\n${source}`);
     assert.deepEqual([name, conf], ["of the module", { "topology.workers": 2, a: "7" }]);
   });
 });
 
-describe("what a definition cannot mean", () => {
+describe("an invalid Flux definition", () => {
   const cases: readonly (readonly [name: string, text: string, told: RegExp])[] = [
     [
       "a Java class",

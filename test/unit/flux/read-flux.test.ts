@@ -7,7 +7,7 @@ import { resolvedText } from "../../../src/flux/index.ts";
 import { readFiles, refusal } from "./flux-folder.ts";
 
 describe("a Flux file", () => {
-  it("has each value as the type that its key wants, as for Storm", async () => {
+  it("has each value converted to the type of its key, as in Storm", async () => {
     const text = `
 name: 2024.10
 config: { topology.workers: 2 }
@@ -25,7 +25,7 @@ components: []
     });
   });
 
-  it("is told of all its faults at once, each with its line", async () => {
+  it("has all its errors reported at once, each with its line", async () => {
     const text = `name: a
 bolts:
   - id: split
@@ -51,7 +51,7 @@ streams:
     ]);
   });
 
-  it("does not miss a key that is only misspelt", async () => {
+  it("gets one error for a misspelt key, and no second one for the missing key", async () => {
     const text = "name: a\nbolts:\n  - id: b\n    clasName: x.Bolt\n";
     assert.deepEqual(await refusal(readFiles({ "topology.yaml": text })), [
       'SL-FLUX-FILE topology.yaml:4 a bolt has no key "clasName"',
@@ -59,7 +59,7 @@ streams:
     ]);
   });
 
-  it("may say a key again: the last one counts, and a warning names the lines", async () => {
+  it("may repeat a key: the last value counts, and a warning names the lines", async () => {
     const text =
       "name: a\nspouts:\n  - id: s\n    className: a.S\n    parallelism: 1\n    parallelism: 2\nname: 1.10\n";
     const { definition, warnings } = await readFiles({ "topology.yaml": text });
@@ -70,7 +70,7 @@ streams:
     ]);
   });
 
-  it("is refused where it is no YAML, or no keys with values", async () => {
+  it("is refused when it is not YAML, or not a mapping", async () => {
     assert.match(
       (await refusal(readFiles({ "topology.yaml": "name: a\n\tb: 1" }))).join(),
       /SL-FLUX-FILE topology\.yaml:2:/,
@@ -81,7 +81,7 @@ streams:
     );
   });
 
-  it("has Storm's keys checked at their lines, and doubtful ones told of", async () => {
+  it("has its conf validated with line numbers, and gets a warning for a misspelt conf key", async () => {
     const text = "name: a\nconfig:\n  topology.wokers: 2\n  my.own: 1\n";
     assert.deepEqual((await readFiles({ "topology.yaml": text })).warnings, [
       "topology.yaml:3 topology.wokers is no key of Storm's; is topology.workers meant?",
@@ -94,7 +94,7 @@ streams:
   });
 });
 
-describe("includes", () => {
+describe("Flux includes", () => {
   const own = `name: own
 config: { a: own, b: own }
 spouts: [{ id: s, className: own.S }]
@@ -109,7 +109,7 @@ workerHooks: [{ id: h, className: a.H }]
 includes: [{ file: never.yaml }]
 `;
 
-  it("add what is not there yet", async () => {
+  it("add only what the including file does not define", async () => {
     const { definition, warnings } = await readFiles({ "topology.yaml": own, "parts/more.yaml": more });
     const { name, config, spouts, streams, workerHooks } = definition;
     assert.deepEqual([name, config, workerHooks], ["own", { a: "own", b: "own", c: "more" }, undefined]);
@@ -121,7 +121,7 @@ includes: [{ file: never.yaml }]
     assert.deepEqual(warnings, ["parts/more.yaml:6 includes of an included file are not read, as in Flux"]);
   });
 
-  it("win with override", async () => {
+  it("replace the including file's values with override: true", async () => {
     const files = { "topology.yaml": `${own}    override: true\n`, "parts/more.yaml": more };
     const { name, config, spouts } = (await readFiles(files)).definition;
     assert.deepEqual([name, config], ["more", { a: "own", b: "more", c: "more" }]);
@@ -148,8 +148,8 @@ includes: [{ file: never.yaml }]
   });
 });
 
-describe("what travels", () => {
-  it("is a Flux file that says the same, without includes and variables", async () => {
+describe("the resolved Flux file that is sent to workers", () => {
+  it("has the same definition, without includes and variables", async () => {
     const files = {
       "topology.yaml": `name: \${n}\nincludes: [{ file: more.yaml }]\nconfig: { a: "echo \${HOME}", b: "yes", c: "010", d: "", e: "1_0" }`,
       "more.yaml": "spouts: [{ id: s, className: a.S, constructorArgs: [&x [1, 2.5], *x, null, 2001-12-14] }]",
@@ -163,7 +163,7 @@ describe("what travels", () => {
     assert.deepEqual(again.warnings, []);
   });
 
-  it("keeps any plain data", async () => {
+  it("preserves any JSON value in its config", async () => {
     await fc.assert(
       fc.asyncProperty(fc.dictionary(fc.oneof(fc.string(), fc.constant("<<")), fc.jsonValue()), async (config) => {
         const text = yamlText({ name: "a", config }, "1.1");

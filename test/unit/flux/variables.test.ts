@@ -11,7 +11,7 @@ describe("variables of a Flux file", () => {
     ["ENV-HOME", "by the filter"],
   ]);
 
-  it("are filled in wherever they stand, elements of lists too", () => {
+  it("are substituted anywhere, including list elements by index", () => {
     const { text, left } = fillVariables(`a: \${topic}-\${topic} \${list[1]}\nb: \${list}`, {
       properties,
       environment: null,
@@ -20,7 +20,7 @@ describe("variables of a Flux file", () => {
     assert.equal(left.size, 0);
   });
 
-  it("stay where nothing gives them a value, and are told of", () => {
+  it("are left unchanged and reported when they have no value", () => {
     const { text, left } = fillVariables(`\${other} \${list[7]} \${none[0]}`, { properties, environment: null });
     assert.equal(text, `\${other} \${list[7]} \${none[0]}`);
     assert.deepEqual([...left], ["other", "list[7]", "none[0]"]);
@@ -31,11 +31,11 @@ describe("variables of a Flux file", () => {
     assert.equal(fillVariables(`\${ENV-HOME}`, { properties, environment: null }).text, "by the filter");
   });
 
-  it("leave every line at its number in the file", () => {
+  it("keep the original line numbers when a value has several lines", () => {
     assert.deepEqual(fillVariables(`x\n\${lines}\ny`, { properties, environment: null }).lines, [1, 2, 2, 3]);
   });
 
-  it("are filled in by the words behind the file", async () => {
+  it("are substituted from the args --filter and --env-filter", async () => {
     const files = {
       "topology.yaml": `name: \${name}\nconfig:\n  a: \${ENV-PLACE} # \${nobody}\n`,
       "conf/dev.properties": "name: by-filter",
@@ -46,7 +46,7 @@ describe("variables of a Flux file", () => {
     assert.deepEqual(warnings, []);
   });
 
-  it("are refused at their line when nothing was asked for a value", async () => {
+  it("are refused with their line when no filter is given", async () => {
     const yaml = { "topology.yaml": `name: a\nconfig:\n  a: [\${b}]\n`, "f.properties": "b=1" };
     assert.deepEqual(await refusal(readFiles(yaml)), [
       `SL-FLUX-VARIABLE topology.yaml:3 \${b} has no value`,
@@ -56,14 +56,14 @@ describe("variables of a Flux file", () => {
     assert.match((await refusal(readFiles({ "topology.yaml": `name: \${ENV-USER}` }))).join(), /--env-filter/);
   });
 
-  it("stay with a warning when the filter does not know them, as in Storm", async () => {
+  it("are left unchanged with a warning when the filter lacks them, as in Storm", async () => {
     const files = { "topology.yaml": `name: a\nconfig:\n  b: echo \${HOME}`, "f.properties": "" };
     const { definition, warnings } = await readFiles(files, { args: ["--filter=f.properties"] });
     assert.deepEqual(definition.config, { b: `echo \${HOME}` });
     assert.deepEqual(warnings, [`topology.yaml:3 \${HOME} has no value and stays as it is`]);
   });
 
-  it("are all that the words behind the file are about", async () => {
+  it("are the only use of args: unknown args and a missing filter file are refused", async () => {
     const files = { "topology.yaml": "name: a" };
     assert.match(
       (await refusal(readFiles(files, { args: ["--input", "x"] }))).join(),

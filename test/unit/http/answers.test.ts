@@ -50,8 +50,8 @@ function bytesOf(close: () => void, read: HttpBytes["read"]): HttpBytes {
 
 const letters = async (position: number, max: number) => Buffer.alloc(max, position % 2 === 0 ? "a" : "b");
 
-describe("an answer of bytes", () => {
-  it("comes whole when the client sends no more and still reads", async () => {
+describe("a streamed HTTP response", () => {
+  it("is sent completely to a client that has half-closed its connection", async () => {
     const { world, socket, seen } = await stage((close) => bytesOf(close, letters));
     socket.write(Buffer.from("GET /a HTTP/1.1\r\nHost: x\r\n\r\n"));
     socket.end();
@@ -59,7 +59,7 @@ describe("an answer of bytes", () => {
     assert.ok(seen.text.length > length, `${seen.text.length} bytes`);
   });
 
-  it("comes whole, and the connection goes on", async () => {
+  it("is sent completely, and the connection stays open for the next request", async () => {
     const { world, socket, seen, closed } = await stage((close) => bytesOf(close, letters));
     socket.write(Buffer.from("GET /a HTTP/1.1\r\nHost: x\r\n\r\n"));
     await world.until(() => seen.text.length > length, { what: "the first" });
@@ -73,7 +73,7 @@ describe("an answer of bytes", () => {
     assert.equal(seen.isClosed, false);
   });
 
-  it("is ended when its client goes, and is read no further than the client reads", async () => {
+  it("is read no faster than the client reads, and is closed when the client disconnects", async () => {
     let furthest = 0;
     const { world, socket, closed } = await stage((close) =>
       bytesOf(close, (position, max) => {
@@ -92,7 +92,7 @@ describe("an answer of bytes", () => {
     await world.until(() => closed() === 1, { what: "it to be closed" });
   });
 
-  it("ends the connection when its file is shorter than it was, or cannot be read", async () => {
+  it("closes the connection when its file has shrunk or cannot be read", async () => {
     for (const read of [
       async (position: number, max: number) => (position > 100_000 ? Buffer.alloc(0) : letters(position, max)),
       async () => Promise.reject(new Error("gone")),

@@ -11,7 +11,7 @@ function status(guard: HttpGuard, method: string, headers: Record<string, string
 }
 
 describe("the guard of every HTTP port", () => {
-  it("lets a daemon be asked by an address, localhost or its own name, and by no other", () => {
+  it("accepts only an IP address, localhost or the daemon's own name as the Host header", () => {
     for (const host of [
       "127.0.0.1:8080",
       "localhost",
@@ -34,7 +34,7 @@ describe("the guard of every HTTP port", () => {
     assert.equal(status(closed, "GET", {}), null, "HTTP/1.0");
   });
 
-  it("takes names of the local network where the daemon listens beyond this machine", () => {
+  it("accepts local network names when the daemon listens beyond this machine", () => {
     const open = { ...closed, isOpen: true };
     for (const host of ["node1:3774", "Teacher.local", "drpc.lan"])
       assert.equal(status(open, "GET", { host }), null, host);
@@ -42,7 +42,7 @@ describe("the guard of every HTTP port", () => {
       assert.equal(status(open, "GET", { host }), 403, host);
   });
 
-  it("answers no other page, and does nothing for a link or an image of one", () => {
+  it("refuses foreign origins, and cross-site requests that change something", () => {
     const host = "127.0.0.1:8080";
     const acting = { ...closed, getActs: true };
     for (const [guard, method] of [

@@ -66,7 +66,7 @@ class Stage {
 
 const get = (path: string) => `GET ${path} HTTP/1.1\r\nHost: server\r\n\r\n`;
 
-it("the most silent connection goes for a new one, and the log says so", async () => {
+it("at the connection limit, the most idle connection is closed for a new one, with a warning", async () => {
   const stage = await Stage.of({ connectionsMax: 3 });
   const [stream, idle] = [await stage.dial(get("/stream")), await stage.dial()];
   await stage.world.run({ forMs: 30_000 });
@@ -78,7 +78,7 @@ it("the most silent connection goes for a new one, and the log says so", async (
   assert.match(stage.warnings[0] ?? "", /^The page: closing the connection of .*: it is the most idle of 3/);
 });
 
-it("nobody whose answer is under way goes for a new one: that one is refused", async () => {
+it("at the connection limit, a new connection gets 503 when all others have a response in progress", async () => {
   const stage = await Stage.of({ connectionsMax: 2 });
   const busy = [await stage.dial(get("/stream")), await stage.dial(get("/wait"))];
   await stage.world.run({ forMs: 100 });
@@ -94,7 +94,7 @@ it("nobody whose answer is under way goes for a new one: that one is refused", a
 const bodyBytes = 600_000;
 const post = `POST / HTTP/1.1\r\nHost: server\r\nContent-Length: ${bodyBytes}\r\n\r\n`;
 
-it("all bodies that have begun have one bound: above it one after the other goes on, and none is lost", async () => {
+it("incomplete request bodies share one memory limit: above it they are read in turn, and none is lost", async () => {
   const stage = await Stage.of({ connectionsMax: 100, unfinishedBytesMax: 2_000_000 });
   const lines: Line[] = [];
   for (let count = 0; count < 20; count++) lines.push(await stage.dial(post + "a".repeat(bodyBytes - 1)));
@@ -106,7 +106,7 @@ it("all bodies that have begun have one bound: above it one after the other goes
   for (const line of lines) await stage.answered(line, /600000 bytes/);
 });
 
-it("bodies that never end hold up others for a while, and not for ever", async () => {
+it("request bodies that never finish delay other requests only for a limited time", async () => {
   const stage = await Stage.of({ connectionsMax: 100, unfinishedBytesMax: 2_000_000 });
   for (let count = 0; count < 8; count++) await stage.dial(post + "a".repeat(bodyBytes - 1));
   await stage.world.run({ forMs: 1000 });

@@ -15,7 +15,7 @@ function firstOptions(env: Record<string, string>): Promise<string[]> {
   return world.finish(ask(), { what: "the options" });
 }
 
-it("the first Java worker lists its classes, unless the user has an archive", async () => {
+it("the first Java worker dumps its class list, unless the user has set a shared class archive", async () => {
   assert.match(`${await firstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m" })}`, /^-XX:DumpLoadedClassList=\/storm\//);
   assert.deepEqual(await firstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" }), []);
 });

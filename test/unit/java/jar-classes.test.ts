@@ -27,7 +27,7 @@ async function classesOf(bytes: Uint8Array): Promise<object> {
 }
 
 describe("the classes of a jar", () => {
-  it("are those that Java loads, each with its version, also behind a program and before a comment", async () => {
+  it("are listed with their versions, also with a script before the archive or a comment after it", async () => {
     const jar = Buffer.from(await zipFiles(files));
     assert.deepEqual(await classesOf(jar), classes);
     const program = Buffer.from("#!/bin/sh\nexec java -jar $0\n");
@@ -38,7 +38,7 @@ describe("the classes of a jar", () => {
     assert.deepEqual(await classesOf(await zipFiles(new Map())), {});
   });
 
-  it("are not looked for in what is no jar", async () => {
+  it("cannot be read from bytes that are not a complete jar: SL-JAR is thrown", async () => {
     const jar = await zipFiles(files);
     for (const bytes of [Buffer.from(""), Buffer.from("text"), jar.subarray(0, -30), jar.subarray(-22)])
       await assert.rejects(classesOf(bytes), { code: "SL-JAR" });

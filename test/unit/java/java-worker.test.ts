@@ -23,7 +23,7 @@ const worker: JavaWorker = {
 };
 
 describe("a Java worker", () => {
-  it("gets the options of its node and its topology, with its own values in them", () => {
+  it("gets the childopts of its node and its topology, with %ID% and the like substituted", () => {
     const childopts = ["-Da=%ID%,%WORKER-PORT%", "-Db=%WORKER-ID% %TOPOLOGY-ID%", "-Dc=%OTHER%"];
     const { args } = javaCommand({ ...worker, topologyConf: { "topology.worker.childopts": childopts } });
     const wanted = ["-Xmx768m", "-Xloggc:/logs/words/gc.log", "-Da=6701,6701", "-Db=w1 words-1-2", "-Dc=%OTHER%"];
@@ -42,7 +42,7 @@ describe("a Java worker", () => {
     assert.equal(heap({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");
   });
 
-  it("finds servers with ports of their own, and takes tuples only from those who know its topology's own login", () => {
+  it("gets each ZooKeeper server's port, and Netty authentication with its topology's own secret", () => {
     assert.deepEqual(javaWorkerConf(worker), {
       "storm.zookeeper.servers": ["127.0.0.1:2181,127.0.0.1"],
       "storm.zookeeper.port": 2182,

@@ -74,7 +74,7 @@ describe("the error of a program that has failed", () => {
     ]);
   });
 
-  it("suggests no option that local lacks", () => {
+  it("does not suggest --jars for storm-lab local", () => {
     assert.doesNotMatch(explain("java.lang.NoClassDefFoundError: b/C", { command: "local" }), /--jars/);
   });
 

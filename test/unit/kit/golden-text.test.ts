@@ -27,7 +27,7 @@ The end.
 `;
 
 describe("a golden text", () => {
-  it("is prose, and blocks of verb, words, input and output", () => {
+  it("is parsed into blocks of verb, args, input and output among prose", () => {
     assert.deepEqual(
       partsOf(text).filter((part) => typeof part !== "string"),
       [
@@ -37,7 +37,7 @@ describe("a golden text", () => {
     );
   });
 
-  it("comes out as it went in when all is as it says, and with what came otherwise", async () => {
+  it("is unchanged when its outputs match, and is rewritten with the actual outputs otherwise", async () => {
     assert.equal(await played(text, null, { spell }), text);
     assert.equal(await played(text.replace("S T O R M", "S T O R N\nand more"), null, { spell }), text);
     assert.equal(
@@ -46,13 +46,13 @@ describe("a golden text", () => {
     );
   });
 
-  it("cannot hold an empty line in an output: it would end it", async () => {
+  it("drops empty lines from an output, since they would end its block", async () => {
     const spaced = await played(text, null, { spell: () => "a  \n\n\nb\n" });
     assert.equal(await played(spaced, null, { spell: () => "a  \n\n\nb\n" }), spaced);
     assert.ok(spaced.includes("----\na\nb\n"));
   });
 
-  it("tells of a verb that there is not", async () => {
+  it("rejects an unknown verb, and names its line", async () => {
     await assert.rejects(played(text, null, { toString: spell }), /line 6: no verb spell; there are toString/);
     await assert.rejects(played("constructor\n----\n", null, {}), /no verb constructor/);
   });

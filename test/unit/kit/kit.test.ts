@@ -16,14 +16,14 @@ import {
 } from "../../kit/index.ts";
 import { parseTimeoutFactor } from "../../kit/timeouts.ts";
 
-describe("the factor of time limits", () => {
-  it("is 1 by default, and refuses what would shorten a limit", () => {
+describe("the timeout factor", () => {
+  it("is 1 by default, and must be a number of at least 1", () => {
     assert.deepEqual([undefined, "", "2.5"].map(parseTimeoutFactor), [1, 1, 2.5]);
     for (const text of ["0.5", "slow"]) assert.throws(() => parseTimeoutFactor(text), /at least 1/);
   });
 });
 
-describe("assertEvery", () => {
+describe("the assertion on every item of a list", () => {
   it("names the first wrong item, and fails for an empty list", () => {
     assertEvery([1, 2], (number) => number > 0);
     assert.throws(() => assertEvery([1, -2], (number) => number > 0, "signs"), /signs: item 1 is -2/);
@@ -31,14 +31,14 @@ describe("assertEvery", () => {
   });
 });
 
-describe("waiting", () => {
-  it("gives the value in time and names what it waited for otherwise", async () => {
+describe("the wait helpers", () => {
+  it("return a promise's value, or reject at the deadline with what was awaited", async () => {
     assert.equal(await deadline(Promise.resolve(7), 1000, "seven"), 7);
     await assert.rejects(deadline(new Promise(() => {}), 5, "the moon"), /waited 5 ms for the moon/);
     await assert.rejects(deadline(Promise.reject(new Error("own")), 1000, "it"), /own/);
   });
 
-  it("looks until there is something, or says what was not there", async () => {
+  it("poll until there is a value, or reject at the timeout with what was awaited", async () => {
     let looks = 0;
     assert.equal(await eventually(() => (++looks === 3 ? "there" : undefined), 5000, "the third look"), "there");
     await assert.rejects(
@@ -47,7 +47,7 @@ describe("waiting", () => {
     );
   });
 
-  it("counts calls", async () => {
+  it("count calls, and throw on too few or too many", async () => {
     const twice = mustCall((x: number) => x + 1, 2);
     assert.equal(twice(1), 2);
     assert.throws(() => twice.verify(), /called 1 times, expected 2/);
@@ -58,8 +58,8 @@ describe("waiting", () => {
   });
 });
 
-describe("what belongs to one test", () => {
-  it("has its folder removed with all that is in it", async () => {
+describe("a test", () => {
+  it("has its temporary folder removed with all its contents", async () => {
     let path = "";
     {
       await using dir = await temporaryDirectory();
@@ -69,14 +69,14 @@ describe("what belongs to one test", () => {
     assert.equal(existsSync(path), false);
   });
 
-  it("gets ports that differ", async () => {
+  it("gets distinct free ports", async () => {
     const ports = await freePorts(5);
     assert.equal(new Set(ports).size, 5);
   });
 });
 
-describe("a real process", () => {
-  it("is followed to a line and to its end", async () => {
+describe("a process that a test starts", () => {
+  it("can be awaited for an output line and for its exit code", async () => {
     await using child = startProcess("bash", ["-c", "cat; echo port 17 >&2; exit 4"], { input: "hello\n" });
     assert.equal((await child.line(/port (\d+)/, timeouts.response))[1], "17");
     await child.assertExit(4, timeouts.response);
@@ -84,18 +84,18 @@ describe("a real process", () => {
     await assert.rejects(child.assertExit(0, timeouts.response), /port 17/, "a wrong exit code shows what was said");
   });
 
-  it("that ends without saying the line is a failure at once, not at the deadline", async () => {
+  it("fails the wait at once when it exits without printing the expected line", async () => {
     await using child = startProcess("bash", ["-c", "echo other"]);
     await assert.rejects(child.line(/never/, timeouts.test), /ended without this line: \/never\/[\s\S]*other/);
   });
 
-  it("that says nothing for too long is a failure with what it said before", async () => {
+  it("fails the wait with its earlier output when it is silent for too long", async () => {
     await using child = startProcess("bash", ["-c", "echo other; exec tail -f /dev/null"]);
     await child.line(/other/, timeouts.response);
     await assert.rejects(child.line(/never/, 1), /nothing came for 1 ms [\s\S]*\/never\/[\s\S]*other/);
   });
 
-  it("is gone when the test is, even if it does not want to", async () => {
+  it("is killed on disposal, even if it ignores SIGTERM", async () => {
     let pid = 0;
     {
       await using child = startProcess("bash", ["-c", "trap '' TERM; echo up; while :; do sleep 0.1; done"]);
@@ -105,7 +105,7 @@ describe("a real process", () => {
     assert.throws(() => process.kill(pid, 0), /ESRCH/);
   });
 
-  it("that does not exist is a failure with its name", async () => {
+  it("fails with the program's name when that does not exist", async () => {
     await using child = startProcess("no-such-program", []);
     await assert.rejects(child.exit(timeouts.response), /no-such-program/);
   });
@@ -120,7 +120,7 @@ describe("the leak check", () => {
 });
 
 describe("seeds", () => {
-  it("are the first few, unless one is asked for", () => {
+  it("count up from 1, unless STORM_LAB_SEED selects one", () => {
     const [seed, minutes] = [process.env.STORM_LAB_SEED, process.env.STORM_LAB_MINUTES];
     try {
       delete process.env.STORM_LAB_SEED;

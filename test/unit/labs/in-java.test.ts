@@ -74,23 +74,23 @@ describe("the checks of a word count in Java", () => {
   }
   const printed = "task 7: {the=1}\ntask 8: {the=9}\ntask 7: {the=40, 千=10}\n";
 
-  it("do not take the worker's settings for the bolt's map", async () => {
+  it("do not mistake the worker's logged conf for the bolt's counts", async () => {
     assert.equal((await check("log", "config {topology.workers=2, topology.debug=false}\n")).met, false);
     assert.equal((await check("log", printed)).met, true);
   });
 
-  it("add the last map of each task, and wait for all spout tasks", async () => {
+  it("sum the last counts of each task, and wait for all spout tasks", async () => {
     assert.equal((await check("once", printed)).met, true);
     assert.equal((await check("once", printed, { executors: 2 })).met, false);
   });
 
-  it("tell lines without ids from lines without acks", async () => {
+  it("distinguish lines without message ids from lines that wait for acks", async () => {
     assert.equal((await check("acked", "")).seen.en, "0 of 8 lines acked, 0 failed, 0 waiting");
     assert.equal((await check("acked", "", { tracked: 8 })).seen.en, "0 of 8 lines acked, 0 failed, 8 waiting");
     assert.equal((await check("acked", "", { tracked: 8, acked: 8 })).met, true);
   });
 
-  it("do not pass lines that are acked without their words", async () => {
+  it("fail when lines are acked but their words are not anchored", async () => {
     const { met, seen } = await check("acked", "", { tracked: 8, acked: 8, anchored: 0 });
     assert.equal(met, false);
     assert.match(seen.en, /the tuples of count are not anchored/);

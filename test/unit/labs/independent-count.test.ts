@@ -10,7 +10,7 @@ test("the independent count agrees with the totals that other programs computed"
   assert.equal(digestOf(counts), bundledTextTotals.sha256);
 });
 
-test("what a word is", () => {
+test("words are split only at spaces and line ends, and keep their case and punctuation", () => {
   const countsOf = (text: string) => Object.fromEntries(countWords(Buffer.from(text)).counts);
   assert.deepEqual(countsOf(""), {});
   assert.deepEqual(countsOf(" a  b "), { a: 1, b: 1 });
@@ -21,7 +21,7 @@ test("what a word is", () => {
   assert.deepEqual([...invalid.counts], [["\ufffd", 2]]);
 });
 
-test("lines are counted whether or not the last one has an end", () => {
+test("lines are counted whether or not the last one ends with a newline", () => {
   const linesOf = (text: string) => countWords(Buffer.from(text)).lines;
   assert.deepEqual(["", "\n", "a", "a\n", "a\nb", "\r\n\r\n"].map(linesOf), [0, 1, 1, 1, 2, 2]);
 });

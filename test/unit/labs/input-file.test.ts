@@ -27,18 +27,18 @@ function refusalOf(...args: string[]): StormLabError {
   assert.fail(`accepted ${args.join(" ")}`);
 }
 
-test("without an argument it is the bundled text", () => {
+test("the input file is the bundled text when there are no args", () => {
   assert.equal(inputFile([]), fileURLToPath(bundledTextUrl));
 });
 
-test("a relative name counts from the folder in which one stands", () => {
+test("a relative --input path is resolved against the working folder", () => {
   const path = join(folder, "a.txt");
   writeFileSync(path, "a");
   assert.equal(inputFile(["--input", relative(process.cwd(), path)]), path);
   assert.equal(inputFile([`--input=${path}`]), path);
 });
 
-test("no such file", () => {
+test("a missing input file is refused with SL-FILE-MISSING", () => {
   const path = join(folder, "none.txt");
   const error = refusalOf("--input", path);
   assert.equal(error.code, "SL-FILE-MISSING");
@@ -48,19 +48,19 @@ test("no such file", () => {
   assert.equal(refusalOf("--input", join(folder, "plain", "below")).code, "SL-FILE-MISSING");
 });
 
-test("a directory", () => {
+test("a directory as input is refused with SL-FILE-DIRECTORY", () => {
   const error = refusalOf("--input", folder);
   assert.equal(error.code, "SL-FILE-DIRECTORY");
   assert.equal(error.message, `${folder} is a directory`);
 });
 
-test("a pipe, which several tasks cannot share", () => {
+test("a pipe as input is refused with SL-FILE-PIPE, since several tasks cannot share it", () => {
   const path = join(folder, "pipe");
   execFileSync("mkfifo", [path]);
   assert.equal(refusalOf("--input", path).code, "SL-FILE-PIPE");
 });
 
-test("a file that may not be read", () => {
+test("an input file without read permission is refused with SL-FILE-UNREADABLE", () => {
   if (process.getuid?.() === 0) return asNobody();
   const path = join(folder, "secret.txt");
   writeFileSync(path, "a");
@@ -91,7 +91,7 @@ function asNobody(): void {
   assert.match(why, /EACCES/);
 }
 
-test("arguments that it does not know", () => {
+test("unknown or malformed args are refused with SL-TOPOLOGY-ARGUMENT", () => {
   for (const args of [["--inptu", "x"], ["x"], ["--input"], ["--input", ""], ["--input", "a", "b"]]) {
     const error = refusalOf(...args);
     assert.equal(error.code, "SL-TOPOLOGY-ARGUMENT");

@@ -38,7 +38,7 @@ function expectedLines(bytes: Uint8Array): string[] {
 
 const lineBytes = fc.constantFrom(0x0a, 0x0a, 0x0d, 0x20, 0x61, 0xe4, 0xb8, 0xad, 0xff, 0xef, 0xbb, 0xbf);
 
-test("lines end with LF or CR LF, and the last one needs no end", () => {
+test("lines end with LF or CR LF, and the last one needs no newline", () => {
   assert.deepEqual(textsOf(""), []);
   assert.deepEqual(textsOf("\n"), [""]);
   assert.deepEqual(textsOf("a\nb\n"), ["a", "b"]);
@@ -51,7 +51,7 @@ test("a byte order mark stays in the text, as Java leaves it", () => {
   assert.deepEqual(textsOf("\ufeffa\n"), ["\ufeffa"]);
 });
 
-test("chunks may part a character, and CR from LF", () => {
+test("lines are read correctly when a chunk boundary splits a character or CR LF", () => {
   const bytes = Buffer.from("道可道\r\n非常道");
   for (let cut = 0; cut <= bytes.length; cut++) {
     const lines = read(new LineReader(0, 1), [bytes.subarray(0, cut), bytes.subarray(cut)]);
@@ -62,7 +62,7 @@ test("chunks may part a character, and CR from LF", () => {
   }
 });
 
-test("any bytes, in any chunks, for any number of tasks: each line once, by its number", () => {
+test("each line is read once, by the task for its number, for any bytes, chunks and task count", () => {
   const chunks = fc.array(fc.array(lineBytes, { maxLength: 12 }));
   fc.assert(
     fc.property(chunks, fc.integer({ min: 1, max: 4 }), (parts, taskCount) => {
@@ -87,7 +87,7 @@ test("any bytes, in any chunks, for any number of tasks: each line once, by its 
   );
 });
 
-test("invalid UTF-8 becomes U+FFFD; own lines are counted, and every task knows the first bad one", () => {
+test("invalid UTF-8 becomes U+FFFD; each task counts its own invalid lines, and all record the first one", () => {
   const bytes = Buffer.from("good\nb\xe4d\ngood\n\xff\xff\nbad \xe4\xb8\n", "latin1");
   const counts: number[] = [];
   for (let task = 0; task < 2; task++) {
@@ -101,13 +101,13 @@ test("invalid UTF-8 becomes U+FFFD; own lines are counted, and every task knows 
   assert.deepEqual(counts, [1, 2]);
 });
 
-test("U+FFFD that the text really has is not invalid", () => {
+test("a literal U+FFFD in the text does not count as invalid UTF-8", () => {
   const reader = new LineReader(0, 1);
   assert.equal(read(reader, [Buffer.from("a\ufffdb\n")])[0]?.text, "a\ufffdb");
   assert.equal(reader.invalidLines, 0);
 });
 
-test("a line of many chunks comes whole; one that no string could hold is refused", () => {
+test("a line that spans many chunks is read completely, and one above 256 MiB throws", () => {
   const reader = new LineReader(0, 1);
   const chunk = Buffer.alloc(1024 * 1024, "x");
   const [line] = read(reader, new Array<Buffer>(20).fill(chunk));

@@ -31,7 +31,7 @@ describe("the follower graph", () => {
     );
   });
 
-  it("names each follower once, and is the same every time", () => {
+  it("lists each follower once, and is deterministic", () => {
     for (const person of [0, 1, 4711, people - 1]) {
       const followers = followersOf(person);
       assert.equal(new Set(followers).size, followerCount(person));
@@ -43,7 +43,7 @@ describe("the follower graph", () => {
 });
 
 describe("reach", () => {
-  it("has known answers", () => {
+  it("matches the known values for the sample URLs", () => {
     assert.deepEqual(
       Object.fromEntries([...known.keys()].map((url) => [url, reachOf(url)])),
       Object.fromEntries(known),

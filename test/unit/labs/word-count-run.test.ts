@@ -51,7 +51,7 @@ function fileOf(bytes: string | Uint8Array): string {
   return path;
 }
 
-test("repaired: the bundled text's counts are right, and every line is acked", async () => {
+test("the solution counts the bundled text correctly, and acks every line", async () => {
   const { report, counts, errors } = await run(solution([]), 2);
   assert.equal(digestOf(counts), bundledTextTotals.sha256);
   assert.equal(report.components.spout?.acked, bundledTextTotals.lines);
@@ -59,7 +59,7 @@ test("repaired: the bundled text's counts are right, and every line is acked", a
   assert.deepEqual(errors, []);
 });
 
-test("repaired: whatever the text and the number of workers, the counts are those of the independent count", async () => {
+test("the solution agrees with the independent count, for edge-case texts on 1 and 4 workers", async () => {
   const words = "storm constructor __proto__ 道 \r\n 7 a\u00a0b  \ufeff \xff \n\n".repeat(700);
   const texts = ["", "\n\n", "one", `${words}\r`, Buffer.from("\xff \xfe\xe4\n\xffx ok", "latin1")];
   for (const text of texts) {
@@ -72,7 +72,7 @@ test("repaired: whatever the text and the number of workers, the counts are thos
   }
 });
 
-test("repaired: invalid UTF-8 is told once and the run goes on", async () => {
+test("the solution reports invalid UTF-8 once, and completes the run", async () => {
   const path = fileOf(Buffer.from("ok\n\xff\n\xfe\n\xff ok", "latin1"));
   const { report, counts, errors } = await run(solution(["--input", path]), 2);
   assert.deepEqual(
@@ -114,7 +114,7 @@ class StumblingBolt extends BaseRichBolt {
   }
 }
 
-test("repaired: a line that fails comes again until it is acked, and is counted once", async () => {
+test("the solution replays a failed line until it is acked, and counts it once", async () => {
   const lines = Array.from({ length: 3000 }, (_, index) => `line ${index}`).join("\n");
   const builder = new TopologyBuilder();
   const spout = builder.setSpout("spout", new FileSpout(fileOf(lines)), 2);
@@ -128,7 +128,7 @@ test("repaired: a line that fails comes again until it is acked, and is counted 
   assert.deepEqual(counts, countWords(Buffer.from(lines)).counts);
 });
 
-test("the tutorial's: every count is doubled, and nothing is tracked", async () => {
+test("the tutorial's starter doubles every count, and acks nothing", async () => {
   const text = Buffer.from("to be\r\nor not to be\r\n\r\nthat");
   const print = mock.method(console, "log", () => {});
   const { report, counts } = await run(starter(["--input", fileOf(text)]), 2);

@@ -58,7 +58,7 @@ test("FileSpout reads plain, gzip and brotli files, and empty ones", async () =>
   assert.deepEqual(await linesOf(fileOf("empty.br", brotliCompressSync(""))), []);
 });
 
-test("FileSpout makes a promise only when it must read", async () => {
+test("FileSpout returns a promise only when it must read from the file", async () => {
   const path = fileOf("many.txt", "line\n".repeat(10_000));
   const { spout, emitted } = await openSpout(new FileSpout(path));
   let promises = 0;
@@ -71,7 +71,7 @@ test("FileSpout makes a promise only when it must read", async () => {
   assert.equal(promises, 1);
 });
 
-test("FileSpout emits a failed line again, and an acked one never", async () => {
+test("FileSpout replays a failed line, and never an acked one", async () => {
   const path = fileOf("replay.txt", "a\nb\nc\n");
   const { spout, emitted, drain } = await openSpout(new FileSpout(path));
   let failures = 0;
@@ -92,7 +92,7 @@ test("FileSpout emits a failed line again, and an acked one never", async () => 
   assert.deepEqual(emitted, [], "exhausted again, with nothing kept");
 });
 
-test("invalid UTF-8: replaced, counted by each task for its lines, and told once", async () => {
+test("FileSpout replaces invalid UTF-8, counts the invalid lines of each task, and reports it once", async () => {
   const path = fileOf("invalid.txt", Buffer.from("ok\nb\xe4d\nok\n\xff\nbad \xe4\xb8\n", "latin1"));
   const told: Error[] = [];
   let invalidLines = 0;
@@ -110,7 +110,7 @@ test("invalid UTF-8: replaced, counted by each task for its lines, and told once
   assert.deepEqual(await linesOf(path), ["ok", "b\ufffdd", "ok", "\ufffd", "bad \ufffd"]);
 });
 
-test("a file that cannot be read to its end says which and why", async () => {
+test("FileSpout rejects a missing or corrupt file with its path and the cause", async () => {
   const whole = brotliCompressSync("line\n".repeat(1000));
   for (const path of [
     fileOf("torn.br", whole.subarray(0, whole.length - 5)),
@@ -148,7 +148,7 @@ test("SplitBolt cuts at U+0020 only, leaves empty words out, anchors each word a
   assert.deepEqual(bolt.acked, [tuple, empty]);
 });
 
-test("SplitBolt takes a long line in steps, and the words are the same", async () => {
+test("SplitBolt splits a very long line in steps, resets its timeout, and emits the same words", async () => {
   const long = ` ${"word  道 x ".repeat(50_000)}${"y".repeat(200_000)} end`;
   const bolt = await prepareBolt(new SplitBolt());
   const tuple = tupleOf([long]);
@@ -167,7 +167,7 @@ test("SplitBolt takes a long line in steps, and the words are the same", async (
   );
 });
 
-test("CountBolt publishes its counts, which grow", async () => {
+test("CountBolt publishes a live map of its counts", async () => {
   const bolt = await prepareBolt(new CountBolt());
   const counts = publishedValue(bolt, "counts") as ReadonlyMap<string, Published>;
   for (const word of ["a", "b", "a"]) bolt.execute(tupleOf([word, 1]));
@@ -181,7 +181,7 @@ test("CountBolt publishes its counts, which grow", async () => {
   assert.equal(bolt.acked.length, 3);
 });
 
-test("the topology: shuffle to the splitters, by word to the counters", () => {
+test("the topology uses shuffle grouping to split, and fields grouping by word to count", () => {
   const { name, conf, topology } = wordCount([]);
   assert.equal(name, "word-count");
   assert.ok(conf !== undefined);
@@ -206,7 +206,7 @@ test("the topology: shuffle to the splitters, by word to the counters", () => {
   assert.deepEqual(topology.description.warnings, []);
 });
 
-test("odd texts give what the independent count gives", async () => {
+test("the components agree with the independent count on edge-case texts", async () => {
   for (const text of ["", "\n", " \r\n", "a\r\r\n \r", "\ufeffa\na", "x\ry z", "\xff \xfe\n\xff"]) {
     const bytes = Buffer.from(text, text.includes("\xff") ? "latin1" : "utf8");
     const split = await prepareBolt(new SplitBolt());

@@ -18,7 +18,7 @@ before(() => {
 });
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-test("the tutorial's shape: its ids, parallelism, groupings, workers and name", () => {
+test("the starter has the tutorial's ids, parallelism, groupings, workers and name", () => {
   const { name, conf, topology } = wordCount([]);
   assert.equal(name, "wordcount2");
   assert.equal(toConf(conf)["topology.workers"], 2);
@@ -35,7 +35,7 @@ test("the tutorial's shape: its ids, parallelism, groupings, workers and name", 
   ]);
 });
 
-test("trap: each task of the spout reads the whole file, and no line is tracked", async () => {
+test("the starter keeps its intended bug: each spout task reads the whole file, and tracks no line", async () => {
   const path = join(folder, "two.txt");
   writeFileSync(path, "a b\r\nc\n");
   for (let task = 0; task < 2; task++) {
@@ -48,7 +48,7 @@ test("trap: each task of the spout reads the whole file, and no line is tracked"
   }
 });
 
-test("trap: nothing is anchored, nothing is acked", async () => {
+test("the starter keeps its intended bug: its bolts neither anchor nor ack", async () => {
   const split = await prepareBolt(new SplitBolt());
   split.execute(tupleOf(["to  be"], "line"));
   assert.deepEqual(split.emitted, [
@@ -72,19 +72,19 @@ test("trap: nothing is anchored, nothing is acked", async () => {
   assert.deepEqual(count.acked, []);
 });
 
-test("its own text can be counted by hand", () => {
+test("the starter's sample text has 59 words, 7 of them the", () => {
   const { words, counts } = countWords(readFileSync(sampleTextUrl));
   assert.equal(words, 59);
   assert.equal(counts.get("the"), 7);
 });
 
-test("it reads the bundled text", async () => {
+test("the starter's spout emits every line of the bundled text", async () => {
   const { emitted, drain } = await openSpout(new ReadFileSpout(fileURLToPath(bundledTextUrl)));
   await drain();
   assert.equal(emitted.length, bundledTextTotals.lines);
 });
 
-test("a missing file stops it, packed or not", async () => {
+test("the starter's spout rejects with ENOENT for a missing file, compressed or not", async () => {
   for (const name of ["none.txt", "none.br"]) {
     const { drain } = await openSpout(new ReadFileSpout(join(folder, name)));
     await assert.rejects(drain(), { code: "ENOENT" });

@@ -51,7 +51,7 @@ async function withChange(name: string, change: (text: string) => string | null)
 }
 
 describe("the check of three configurations written by hand", () => {
-  it("is met by the files of the text", async () => {
+  it("passes for the files in the lab's text, and fails without files", async () => {
     assert.deepEqual(await seen(right()), { met: true, text: "3 of 3 configurations are right" });
     assert.deepEqual(await seen({}), { met: false, text: "0 of 3 configurations are right" });
   });
@@ -61,14 +61,14 @@ describe("the check of three configurations written by hand", () => {
     assert.equal(told, '8002/zoo.cfg, line 5: "clientport" is not a key of ZooKeeper');
   });
 
-  it("names a myid that is missing, wrong, or another's", async () => {
+  it("names a myid that is missing, wrong or duplicated", async () => {
     const myid = "zk-data/8003/data/myid";
     assert.equal(await withChange(myid, () => null), `${myid} file is missing`);
     assert.equal(await withChange(myid, () => "7"), `${myid} holds "7", which no server line has`);
     assert.equal(await withChange(myid, () => "1"), "8003/zoo.cfg and 8001/zoo.cfg: both have 1 in their myid");
   });
 
-  it("names what was copied and not changed", async () => {
+  it("names a clientPort or dataDir that two servers share", async () => {
     const file = "8002/zoo.cfg";
     const port = await withChange(file, (text) => text.replace("2182", "2181"));
     assert.equal(port, "8002/zoo.cfg and 8001/zoo.cfg both have clientPort=2181");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { joinedLines, languageOf, speaker, widthOf, wrapped } from "../../../src/language/index.ts";
 
-it("speaks the language that was asked for, else that of the locale, else English", () => {
+it("the language is the requested one, else that of the locale, else English", () => {
   assert.equal(languageOf("zh", { LANG: "en_GB.UTF-8" }), "zh");
   assert.equal(languageOf(undefined, { LANG: "zh_CN.UTF-8" }), "zh");
   assert.equal(languageOf(undefined, { LANG: "zh_CN.UTF-8", LC_ALL: "C" }), "en");
@@ -13,13 +13,13 @@ it("speaks the language that was asked for, else that of the locale, else Englis
   assert.equal(languageOf(undefined, {}), "en");
 });
 
-it("fills names by their values and keeps what has none", () => {
+it("a message's variables are replaced by their values, and those without a value are left as they are", () => {
   const catalogue = { up: { en: "{count} of {total} {what}", zh: "{total} 个中的 {count} 个" } };
   assert.equal(speaker(catalogue, "en")("up", { count: 1, total: 3 }), "1 of 3 {what}");
   assert.equal(speaker(catalogue, "zh")("up", { count: 1, total: 3 }), "3 个中的 1 个");
 });
 
-it("says one slot and two slots", () => {
+it("an English message uses the singular for a count of 1, and the plural otherwise", () => {
   const say = speaker({ has: { en: "{count|slot}", zh: "{count} 个 slot" } }, "en");
   assert.deepEqual(
     [0, 1, 2].map((count) => say("has", { count })),
@@ -27,7 +27,7 @@ it("says one slot and two slots", () => {
   );
 });
 
-it("breaks Chinese between characters, never before a closing mark, and counts two columns for each", () => {
+it("Chinese text wraps between characters, never before closing punctuation, at two columns each", () => {
   assert.equal(widthOf("a中文"), 5);
   // These are the widths of wcwidth in glibc 2.36.
   assert.deepEqual(["✅", "🌡", "，", "─", "e\u0301"].map(widthOf), [2, 1, 2, 1, 1]);
@@ -36,7 +36,7 @@ it("breaks Chinese between characters, never before a closing mark, and counts t
   assert.deepEqual(wrapped("中文字，符", 6), ["中文", "字，符"]);
 });
 
-it("puts lines together as they were written: a space between words, and between Chinese and Latin, none in Chinese", () => {
+it("lines are joined with a space, except between Chinese characters", () => {
   assert.equal(joinedLines(["two", "words"]), "two words");
   assert.equal(joinedLines(["中文", "中文，", "中文"]), "中文中文，中文");
   assert.equal(joinedLines(["订单 7", "失败了，", "`fail`", "会被调用"]), "订单 7 失败了，`fail` 会被调用");

@@ -26,7 +26,7 @@ const statuses = [
   "Unassigned executor count (9) is greater than searchable state count 5",
 ];
 
-describe("Storm's texts in Chinese", () => {
+describe("the Chinese translation of Storm's texts", () => {
   it("leaves no English in a scheduling status, keeps its numbers, and changes nothing in English", () => {
     const listNumbers = (text: string) => (text.match(/\d+/g) ?? []).sort();
     for (const status of statuses) {

@@ -79,7 +79,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     assert.equal(completed.emitted("count").length, 3);
   });
 
-  it("is the same for the same seed, trace and all, and on virtual time takes none", async () => {
+  it("gives the same tuples and trace for the same seed on virtual time", async () => {
     const mockSources = { lines: Array.from({ length: 50 }, (_, index) => [`a b ${index}`]) };
     const runs = [7, 7, 8].map((seed) =>
       inWorld(
@@ -94,7 +94,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     assert.notEqual(traces[0], traces[2]);
   });
 
-  it("emits mocked tuples again that fail, and on any stream that the spout declares", async () => {
+  it("replays mocked tuples that fail, and emits on any stream that the spout declares", async () => {
     const builder = new TopologyBuilder();
     builder.setSpout("s", spout({ declares: { default: ["v"], other: ["v"] }, nextTuple: () => {} }));
     let tries = 0;
@@ -122,7 +122,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     assert.equal(completed.emitted("s", "other").length, 3);
   });
 
-  it("leaves spouts as they are that are not mocked, whatever their ids", async () => {
+  it("runs spouts that are not mocked unchanged, whatever their ids", async () => {
     const builder = new TopologyBuilder();
     let left = 2;
     builder.setSpout(
@@ -150,7 +150,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     }
   });
 
-  it("has a deadline, and leaves nothing running after it", async () => {
+  it("rejects at its deadline, and leaves nothing running", async () => {
     const builder = new TopologyBuilder();
     builder.setSpout("s", spout({ declares: ["v"], nextTuple: () => {} }));
     builder.setBolt("b", bolt({ execute: () => {} })).shuffleGrouping("s");

@@ -12,26 +12,26 @@ const worker = (sent: number, received: number, quiet = true) => {
 /** Nothing moves in this worker, but a component at this depth holds tuples. */
 const keeping = (keptAt: number | null) => ({ sent: 0, received: 0, quiet: false, resting: true, keptAt });
 
-describe("completion", () => {
-  it("takes two equal looks at quiet workers that have received all that was sent", () => {
+describe("completion detection", () => {
+  it("needs two equal snapshots of idle workers that have received all that was sent", () => {
     const completion = new Completion();
     assert.equal(completion.check([worker(5, 3), worker(3, 5)]), null);
     assert.equal(completion.check([worker(5, 3), worker(3, 5)]), "over");
   });
 
-  it("is not believed while something is under way", () => {
+  it("does not report completion while a message is in flight", () => {
     const completion = new Completion();
     for (let look = 0; look < 5; look++) assert.equal(completion.check([worker(5, 3), worker(3, 4)]), null);
   });
 
-  it("is not believed when the counters moved between the looks, though they balance both times", () => {
+  it("does not report completion when balanced counters changed between two snapshots", () => {
     const completion = new Completion();
     assert.equal(completion.check([worker(5, 3), worker(3, 5)]), null);
     assert.equal(completion.check([worker(6, 4), worker(4, 6)]), null);
     assert.equal(completion.check([worker(6, 4), worker(4, 6)]), "over");
   });
 
-  it("begins anew when a worker was busy in between", () => {
+  it("starts over when a worker was busy in between", () => {
     const completion = new Completion();
     assert.equal(completion.check([worker(1, 1)]), null);
     assert.equal(completion.check([worker(1, 1, false)]), null);
@@ -39,7 +39,7 @@ describe("completion", () => {
     assert.equal(completion.check([worker(1, 1)]), "over");
   });
 
-  it("first has the components nearest to the spouts let go what they keep", () => {
+  it("first flushes the buffering components that are nearest to the spouts", () => {
     const completion = new Completion();
     const looks = [keeping(3), keeping(null), keeping(2)];
     assert.deepEqual([completion.check(looks), completion.check(looks)], [null, { keptAt: 2 }]);
@@ -61,7 +61,7 @@ describe("the tasks of workers", () => {
     .setNumTasks(5);
   const plan = planTopology(builder.createTopology().description, { "topology.acker.executors": 1 });
 
-  it("are dealt executor by executor, round-robin (Storm, default scheduler)", () => {
+  it("are assigned executor by executor, round-robin (Storm, default scheduler)", () => {
     // The executors are __acker [1], b [2–4], b [5–6], s [7] and s [8].
     assert.deepEqual([...dealTasks(plan, 1).values()], [[1, 2, 3, 4, 5, 6, 7, 8]]);
     assert.deepEqual(

@@ -31,7 +31,7 @@ function counting(record = new ListRecord(), count = 100) {
 }
 
 describe("LocalCluster (Storm, Local mode)", () => {
-  it("submits, waits for the end, reports, kills", async () => {
+  it("runs a topology to completion, reports on it, and rejects further use after it is killed", async () => {
     const cluster = new VirtualCluster();
     const topology = await cluster.submit(counting(), { "topology.workers": 2 }, "first");
     assert.equal(topology.name, "first");
@@ -43,7 +43,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
     await assert.rejects(cluster.finish(topology.waitForCompletion(), "the end"), withCode("SL-TOPOLOGY-UNKNOWN"));
   });
 
-  it("runs several topologies beside each other, and refuses a name twice until it is free again", async () => {
+  it("runs several topologies at once, and refuses a name while it is in use", async () => {
     const cluster = new VirtualCluster();
     const records = [new ListRecord(), new ListRecord()];
     const [one, two] = [
@@ -92,7 +92,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
     assert.notEqual((await run(11)).hash, (await run(12)).hash);
   });
 
-  it("runs in the real world when it is given no runtime, and leaves nothing behind", async () => {
+  it("runs on the real runtime when it is given none", async () => {
     await using cluster = new LocalCluster({ onError: (error) => assert.fail(error) });
     const record = new ListRecord();
     const topology = await cluster.submitTopology("real", { "topology.workers": 2 }, counting(record));
@@ -100,7 +100,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
     assert.equal(record.acks.length, 100);
   });
 
-  it("tells onError of what ends a topology, and waitForCompletion rejects with it", async () => {
+  it("passes a topology's fatal error to onError, and waitForCompletion rejects with it", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
     builder.setSpout("s", listSpout(numbers(1), new ListRecord()));
@@ -116,7 +116,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
 });
 
 describe("the context of a task", () => {
-  it("knows the topology: its tasks, streams, sources and targets", async () => {
+  it("describes the topology: its tasks, streams, sources and targets", async () => {
     const cluster = new VirtualCluster();
     const contexts: TopologyContext[] = [];
     const builder = new TopologyBuilder();
@@ -158,7 +158,7 @@ describe("the context of a task", () => {
     assert.throws(() => context.getComponentTasks("nobody"), withCode("SL-COMPONENT-UNKNOWN"));
   });
 
-  it("publishes values and readings, one a task; counters and gauges belong to the task", async () => {
+  it("publishes values and callbacks for each task, which the report merges", async () => {
     const cluster = new VirtualCluster();
     const hook: TaskHook = {};
     const builder = new TopologyBuilder();

@@ -70,7 +70,7 @@ describe("a compressed log", () => {
     assert.equal((await ask(viewer, `log?file=${id}/6700/worker.log.2.gz`)).status, 500);
   });
 
-  it("is read at any place, and found in, as a plain one", async () => {
+  it("gives the same reads at any offset, and the same search results, as a plain one", async () => {
     await using directory = await temporaryDirectory();
     const [plain, packed] = [directory.join("worker.log.1"), directory.join("worker.log.1.gz")];
     const place = fc.tuple(fc.nat(700_000), fc.nat(70_000));
@@ -102,7 +102,7 @@ describe("a compressed log", () => {
     );
   });
 
-  it("is searched a piece at a time, however long its text", async () => {
+  it("is searched in chunks, without holding its text in memory", async () => {
     await using directory = await temporaryDirectory();
     const path = directory.join("worker.log.1.gz");
     const megabytes = 256;

@@ -12,7 +12,7 @@ import { CleanedLogs, megabyte, minuteMs } from "./cleaned-logs.ts";
 const week = 10_080 * minuteMs;
 
 describe("the log cleaner", () => {
-  it("removes whole folders of dead workers that are old, and topologies that have none left", async () => {
+  it("removes the old folders of dead workers, and topology folders that become empty", async () => {
     const logs = new CleanedLogs();
     logs.slots.add("lives-1-1/6700");
     logs.ids.add("id-of-a-worker");
@@ -44,7 +44,7 @@ describe("the log cleaner", () => {
     assert.ok(logs.lines.includes("info Cleaning up: Removing /logs/workers-artifacts/dead-2-1/6700, 0.02 KB"));
   });
 
-  it("deletes a worker's oldest rolled logs until it has room, and what it writes never", async () => {
+  it("deletes a worker's oldest rolled logs to meet its quota, and never a live worker's current files", async () => {
     const logs = new CleanedLogs();
     logs.slots.add("t-1-1/6700");
     const kept = ["worker.log", "worker.log.err", "worker.log.out", "worker.log.metrics", "gc.log.0.current"];
@@ -69,7 +69,7 @@ describe("the log cleaner", () => {
     assert.ok(!(await logs.files()).has("t-1-1/6700/results.json"), "of a dead worker");
   });
 
-  it("deletes the oldest files of all workers, of dead ones all but what tells whose they were", async () => {
+  it("deletes the oldest files to meet the total quota, and keeps a dead worker's worker.yaml", async () => {
     const logs = new CleanedLogs();
     logs.slots.add("t-1-1/6700");
     for (const slot of ["t-1-1/6700", "t-1-1/6701"]) {
@@ -111,7 +111,7 @@ describe("the log cleaner", () => {
     assert.ok(logs.lines.includes("warn The interval for log cleanup is not set. Skip starting log cleanup thread."));
   });
 
-  it("deletes nothing when it cannot be told who lives, and says so", async () => {
+  it("deletes nothing and logs an error when the live workers cannot be determined", async () => {
     const logs = new CleanedLogs();
     await logs.write("a-1-1/6700", "worker.log", 10);
     await logs.pass(2 * week);
@@ -120,7 +120,7 @@ describe("the log cleaner", () => {
     assert.deepEqual(logs.lines, ["error Exception while cleaning up old log. no disk"]);
   });
 
-  it("keeps what lives and what is written, and comes under its limits where it may, whatever lies there", async () => {
+  it("keeps live workers' current files, and meets the total quota where it can, for any set of files", async () => {
     const name = fc.constantFrom(
       ...["worker.log", "worker.log.err", "worker.log.out", "worker.yaml", "worker.pid", "gc.log.0.current"],
       ...["worker.log.1", "worker.log.2.gz", "events.log.1", "results.json", "dump/one", "x.metrics"],
@@ -163,7 +163,7 @@ describe("the log cleaner", () => {
     );
   });
 
-  it("follows no link out of the logs", async () => {
+  it("follows no symlink out of the log folder", async () => {
     await using directory = await temporaryDirectory();
     const put = async (path: string): Promise<void> => {
       await mkdir(dirname(directory.join(path)), { recursive: true });

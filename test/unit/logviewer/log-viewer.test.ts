@@ -71,7 +71,7 @@ const hostileNames = [
 ];
 
 describe("the log viewer", () => {
-  it("lists, shows and gives logs of workers and daemons, of each node its own", async () => {
+  it("lists, shows and downloads the worker and daemon logs of each node", async () => {
     await using directory = await temporaryDirectory();
     const viewer = await viewerOf(directory, {
       [log]: "one\ntwo\nthree\n",
@@ -113,7 +113,7 @@ describe("the log viewer", () => {
     );
   });
 
-  it("reaches nothing but logs, however it is asked", async () => {
+  it("serves only log files, despite path traversal and symlinks", async () => {
     await using directory = await temporaryDirectory();
     const viewer = await viewerOf(directory, {
       [log]: "log",
@@ -158,7 +158,7 @@ describe("the log viewer", () => {
     assert.equal((await ask(viewer, `log?file=${id}/6700/worker.log`)).status, 200);
   });
 
-  it("searches as Storm does: offsets, surroundings, where to go on", async () => {
+  it("searches as Storm does, with offsets, surrounding text and nextByteOffset", async () => {
     await using directory = await temporaryDirectory();
     const name = `${id}/6700/worker.log`;
     const text = `${"x".repeat(200)}needle${"y".repeat(200)}needle é needle`;

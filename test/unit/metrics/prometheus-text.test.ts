@@ -6,8 +6,8 @@ import { counter, gauge, Histogram, histogram } from "../../../src/metrics/index
 import { prometheusText } from "../../../src/metrics/prometheus-text.ts";
 import { parsePrometheus } from "../../kit/prometheus.ts";
 
-describe("metrics as Prometheus reads them", () => {
-  it("are told in the order of their names, each with its help and type", () => {
+describe("metrics in Prometheus' text format", () => {
+  it("are sorted by name, each with its HELP and TYPE", () => {
     const families = [
       gauge("b", "Second.", 2.5),
       counter("a_total", "First.", [
@@ -30,11 +30,11 @@ b 2.5
     parsePrometheus(text);
   });
 
-  it("leave out a family without a number", () => {
+  it("omit a family without samples", () => {
     assert.equal(prometheusText([counter("a_total", "None.", [])]), "");
   });
 
-  it("say numbers that are no numbers", () => {
+  it("encode infinities and NaN", () => {
     const values = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.NaN, -0.5];
     const text = prometheusText(values.map((value, index) => gauge(`g${index}`, "G.", value)));
     const read = [...parsePrometheus(text).values()].map(({ samples }) => samples[0]?.value);
@@ -57,13 +57,13 @@ t_seconds_count{f="x"} 4
     );
   });
 
-  it("escape what a label and a help may hold", () => {
+  it("escape special characters in labels and HELP texts", () => {
     const name = 'a"b\\c\nd';
     const text = prometheusText([gauge("g", "of a\\b\nc", [[{ topology: name }, 1]])]);
     assert.equal(text, '# HELP g of a\\\\b\\nc\n# TYPE g gauge\ng{topology="a\\"b\\\\c\\nd"} 1\n');
   });
 
-  it("come back as they were, whatever their labels and values", () => {
+  it("survive a round trip, whatever their labels and values", () => {
     const hostile = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.stringMatching(/^[\\"n\n{}=,# ]*$/),
@@ -91,7 +91,7 @@ t_seconds_count{f="x"} 4
     );
   });
 
-  it("are never told twice under one name", () => {
+  it("throw when two families have the same name", () => {
     assert.throws(() => prometheusText([gauge("g", "One.", 1), gauge("g", "Two.", 2)]), /the metric g is told twice/);
   });
 });

@@ -7,7 +7,7 @@ const cluster = { "topology.message.timeout.secs": 30, "topology.debug": false, 
 const base = { num_workers: 3, owner: "ada", component_executors: new Map([["__acker", 3]]) };
 
 describe("the conf of a topology that goes to another cluster", () => {
-  it("leaves out what nimbus and the cluster have said", () => {
+  it("omits the keys that nimbus and the cluster added", () => {
     const kept = {
       ...cluster,
       "storm.id": "words-1-7",
@@ -21,7 +21,7 @@ describe("the conf of a topology that goes to another cluster", () => {
     assert.deepEqual(confAsSubmitted(kept, cluster, base), { "topology.workers": 3 });
   });
 
-  it("keeps what the author has said, also what is empty", () => {
+  it("keeps the keys that the user set, including empty values", () => {
     const own = { "topology.message.timeout.secs": 5, stopWords: [], "my.limit": 7 };
     assert.deepEqual(confAsSubmitted({ ...cluster, ...own }, cluster, base), { ...own, "topology.workers": 3 });
   });
@@ -31,14 +31,14 @@ describe("the conf of a topology that goes to another cluster", () => {
     assert.equal(confAsSubmitted({}, cluster, rebalanced)["topology.acker.executors"], 1);
   });
 
-  it("keeps blobs, and not the storm-lab that went along", () => {
+  it("keeps the user's blobs, and drops the blob of storm-lab itself", () => {
     const blobs = { "words.txt": { localname: "words" }, "storm-lab-1.tgz": { localname: "storm-lab" } };
     const conf = confAsSubmitted({ "topology.blobstore.map": blobs }, cluster, base);
     assert.deepEqual(conf["topology.blobstore.map"], { "words.txt": { localname: "words" } });
   });
 });
 
-it("the classes for Kryo become a list again", () => {
+it("topology.kryo.register is converted from a map back to a list", () => {
   const kept = { "topology.kryo.register": { A: null, B: "Packer" } };
   assert.deepEqual(confAsSubmitted(kept, {}, { num_workers: 1 })["topology.kryo.register"], ["A", { B: "Packer" }]);
 });

@@ -23,7 +23,7 @@ it("a key that storm-lab refuses stops a migration to storm-lab only", async () 
   assert.match(`${await lackWith({ "topology.message.timeout.secs": "soon" })}`, /^SL-CONF-VALUE /);
 });
 
-it("a limit of the new nimbus stops it, too", async () => {
+it("a topology that exceeds a limit of the new nimbus stops the migration", async () => {
   const limit = { "nimbus.slots.perTopology": 2 };
   assert.match(
     `${await lackWith({ "topology.workers": 3 }, limit)}`,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { noHandshake } from "../../../src/multilang/errors.ts";
 
-it("gives the doctor the script's path from the topology's folder", () => {
+it("the hint for a failed handshake gives doctor the script's path from the topology's folder", () => {
   const hintOf = (...command: string[]) => noHandshake({ command, pid: 1 }, "it said nothing").hint;
   assert.equal(
     hintOf("python3", "-u", "split.py"),

@@ -8,7 +8,7 @@ function lastOf(...texts: readonly string[]): string {
   return words.text;
 }
 
-describe("the last words of a process", () => {
+describe("the error line in a dead process's output", () => {
   const cases: ReadonlyArray<readonly [what: string, said: string, told: string]> = [
     [
       "Python's traceback",
@@ -29,13 +29,13 @@ describe("the last words of a process", () => {
     ["nothing", "", ""],
   ];
   for (const [what, said, told] of cases) {
-    it(`are found in ${what}`, () => {
+    it(`is extracted from ${what}`, () => {
       assert.equal(lastOf(said), told);
       assert.equal(lastOf(...said.split("\n")), told);
     });
   }
 
-  it("are not an error of long ago", () => {
+  it("is the last line when the only error is far back in the output", () => {
     assert.equal(lastOf("IOError: try again", ...Array.from({ length: 40 }, (_, index) => `line ${index}`)), "line 39");
   });
 });

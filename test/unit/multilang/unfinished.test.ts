@@ -10,8 +10,8 @@ function fill(unfinished: Unfinished, from: number): number {
   return given;
 }
 
-describe("the unfinished tuples of a process", () => {
-  it("are a few hundred, and more when half of them are finished", () => {
+describe("the limit on a shell process's unfinished tuples", () => {
+  it("is 400, and admits more once half of them are finished", () => {
     let asked = 0;
     const unfinished = new Unfinished(() => asked++);
     const given = fill(unfinished, 0);
@@ -22,7 +22,7 @@ describe("the unfinished tuples of a process", () => {
     assert.equal(fill(unfinished, given), given + 200);
   });
 
-  it("are twice as many each time the process has read them all and finished none, until it has", () => {
+  it("doubles whenever the process has read all and finished none, and resets when it finishes them", () => {
     const unfinished = new Unfinished(() => {});
     let given = 0;
     for (const most of [400, 800, 1600, 3200]) {

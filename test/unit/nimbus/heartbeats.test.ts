@@ -36,8 +36,8 @@ function stage(startSecs = 1000) {
   };
 }
 
-describe("executors", () => {
-  it("are forgiven their silence after an assignment, and live from then on by their beats", () => {
+describe("executors, as nimbus sees them,", () => {
+  it("count as alive during the launch timeout, and afterwards only while they send heartbeats", () => {
     const { clock, beat, alive } = stage();
     assert.equal(alive(), 2);
     clock.ms = 119_000;
@@ -52,7 +52,7 @@ describe("executors", () => {
     assert.equal(alive(), 0);
   });
 
-  it("are not waited for where the supervisor is gone that would launch them", () => {
+  it("get no launch timeout when their supervisor is dead", () => {
     const { clock, cache, beat, alive } = stage();
     clock.ms = 40_000;
     assert.equal(alive({}, []), 0);
@@ -66,7 +66,7 @@ describe("executors", () => {
     assert.equal(alive({}, []), 2, "who begins to lead has heard of nobody");
   });
 
-  it("are given their time anew by a leader that has heard of nobody yet", () => {
+  it("get a fresh heartbeat timeout from a new leader", () => {
     const { clock, cache, alive } = stage();
     clock.ms = 500_000;
     cache.begin();
@@ -77,7 +77,7 @@ describe("executors", () => {
     assert.equal(alive(), 0);
   });
 
-  it("do not live by the beats of a node that has lost them, nor without a place", () => {
+  it("are not kept alive by heartbeats from another node, nor without an assignment", () => {
     const { clock, beat, alive } = stage();
     clock.ms = 200_000;
     beat("n2");
@@ -88,13 +88,13 @@ describe("executors", () => {
     assert.equal(alive({ executor_start_time_secs: [[[1, 2], 1000]] }), 1);
   });
 
-  it("are remembered only up to a number, whoever beats for whatever", () => {
+  it("have their heartbeats cached for at most 10,000 topologies", () => {
     const { cache } = stage();
     for (let each = 0; each < 10_100; each++) cache.heard({ storm_id: `t${each}`, time_secs: 0, executors: [] }, "n");
     assert.equal(cache.topologies.length, 10_000);
   });
 
-  it("have more time to start in Java, whatever the cluster's pace", () => {
+  it("get a longer launch timeout in Java, whatever the cluster's pace", () => {
     const pace = { taskTimeoutSecs: 5, taskLaunchSecs: 30 };
     assert.deepEqual(lifeRules({ conf: {}, isJava: true }, pace), { timeoutSecs: 5, launchSecs: 120 });
     assert.deepEqual(lifeRules({ conf: {}, isJava: false }, pace), { timeoutSecs: 5, launchSecs: 30 });

@@ -14,7 +14,7 @@ async function readAll(inbox: Inbox, location: string): Promise<string> {
   return Buffer.concat(pieces).toString();
 }
 
-it("an archive is read only where a client has uploaded it", async () => {
+it("nimbus reads an archive only from an upload location in its inbox", async () => {
   await using directory = await temporaryDirectory();
   const inbox = new Inbox(runtime, directory.path, 60_000);
   const location = await inbox.begin();

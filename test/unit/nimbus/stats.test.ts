@@ -95,8 +95,8 @@ const someWindow = fc.constantFrom(...windows);
 const total = (values: Iterable<number>): number => [...values].reduce((sum, value) => sum + value, 0);
 const near = (a: number, b: number) => Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b));
 
-describe("a topology's numbers", () => {
-  it("are the sums of its components', for every window", () => {
+describe("a topology's statistics", () => {
+  it("are the sums of its components' statistics, for every window", () => {
     fc.assert(
       fc.property(spoutBeats, boltBeats, ackerBeats, fc.boolean(), (spouts, bolts, ackers, includeSys) => {
         for (const window of windows) {
@@ -144,7 +144,7 @@ describe("a topology's numbers", () => {
     );
   });
 
-  it("have the capacity of the busiest executor, over ten minutes or its life", () => {
+  it("have the capacity of the busiest executor, over ten minutes or its uptime", () => {
     const busy = (executed: number, average: number, uptimeSecs: number) =>
       beat(
         "b",
@@ -173,8 +173,8 @@ describe("a topology's numbers", () => {
   });
 });
 
-describe("a component's numbers", () => {
-  it("add up alike by executor, by stream and by window, and can be written", () => {
+describe("a component's statistics", () => {
+  it("have the same totals by executor, by stream and by window, and survive a Thrift round trip", () => {
     fc.assert(
       fc.property(boltBeats, someWindow, fc.boolean(), (bolts, window, includeSys) => {
         const numbers = componentNumbers(bolts, "BOLT", window, includeSys);
@@ -207,7 +207,7 @@ describe("a component's numbers", () => {
     );
   });
 
-  it("of a spout are those of its streams", () => {
+  it("are the sums over the output streams for a spout", () => {
     fc.assert(
       fc.property(spoutBeats, someWindow, (spouts, window) => {
         const numbers = componentNumbers(spouts, "SPOUT", window, true);
@@ -223,7 +223,7 @@ describe("a component's numbers", () => {
     );
   });
 
-  it("can all be written as a topology's page", () => {
+  it("survive a Thrift round trip in TopologyPageInfo", () => {
     fc.assert(
       fc.property(spoutBeats, boltBeats, someWindow, (spouts, bolts, window) => {
         const numbers = topologyNumbers([...spouts, ...bolts], window, true);
@@ -239,8 +239,8 @@ describe("a component's numbers", () => {
   });
 });
 
-describe("a topology's workers", () => {
-  it("share all its tasks, those of the system only if wanted", () => {
+describe("a topology's worker summaries", () => {
+  it("list the tasks of each worker, and system tasks only on request", () => {
     const components = new Map([
       [1, "__acker"],
       [2, "b"],

@@ -76,7 +76,7 @@ function submitted(description: TopologyDescription, asked: Readonly<Record<stri
 }
 
 describe("tasks and executors", () => {
-  it("have the numbers that workers give them", () => {
+  it("are numbered by nimbus exactly as by the workers", () => {
     fc.assert(
       fc.property(described, confs, (description, asked) => {
         const { conf, topology } = submitted(description, asked);
@@ -120,7 +120,7 @@ describe("the running topology", () => {
     ],
   };
 
-  it("has Storm's system components and streams, and can be written", () => {
+  it("has Storm's system components and streams, and survives a Thrift round trip", () => {
     const { conf, topology } = submitted(description, { "topology.workers": 2 });
     const running = systemTopology(conf, topology);
     assert.deepEqual([...running.bolts.keys()], ["b", "__acker", "__system"]);
@@ -137,7 +137,7 @@ describe("the running topology", () => {
     assert.deepEqual(StormTopology.decode(StormTopology.encode(running)), running);
   });
 
-  it("keeps in its conf what every worker must agree on", () => {
+  it("has a normalized conf with ackers, id, users and task counts, but no storm.local.hostname", () => {
     const asked = { "topology.workers": 3, "storm.local.hostname": "there", "topology.users": ["you"], "my.key": 1 };
     const conf = normalizeConf(cluster, { ...submission, conf: asked, topology: wordCountThrift() });
     assert.equal(conf["topology.acker.executors"], 3);
@@ -154,7 +154,7 @@ describe("the running topology", () => {
     ]);
   });
 
-  it("has the serializers of all its parts in its conf, and no keys without a value", () => {
+  it("merges the Kryo settings of its components into its conf, and omits keys without a value", () => {
     const register = (...classes: unknown[]) => ({ "topology.kryo.register": classes });
     const thrift = wordCountThrift();
     const [id, bolt] = [...thrift.bolts][0]!;
@@ -170,7 +170,7 @@ describe("the running topology", () => {
     assert.equal("topology.environment" in conf, false);
   });
 
-  it("takes resources from a rebalance under their normal names", () => {
+  it("takes resources from a rebalance under their normalized names", () => {
     const { topology } = submitted(description, {});
     const before = {
       ...topology.bolts.get("b")!,

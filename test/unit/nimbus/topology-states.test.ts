@@ -21,7 +21,7 @@ function after(status: TopologyStatus, transition: Transition): readonly (Topolo
 }
 
 describe("the table of topology states", () => {
-  it("is Storm's", () => {
+  it("has the same transitions as Storm's", () => {
     assert.deepEqual(transitions, {
       ACTIVE: { ACTIVATE: "nothing", INACTIVATE: "inactivate", REBALANCE: "rebalance", KILL: "kill" },
       INACTIVE: { ACTIVATE: "activate", INACTIVATE: "nothing", REBALANCE: "rebalance", KILL: "kill" },
@@ -30,17 +30,17 @@ describe("the table of topology states", () => {
     });
   });
 
-  it("lets a topology out of KILLED by its removal alone", () => {
+  it("lets a topology leave KILLED only by its removal", () => {
     for (const transition of Object.values(transitions.KILLED)) {
       for (const next of after("KILLED", transition)) assert.ok(next === "KILLED" || next === null, transition);
     }
   });
 
-  it("can kill in every state, and reaches the removal from each", () => {
+  it("allows KILL in every state", () => {
     for (const row of Object.values(transitions)) assert.equal(row.KILL, "kill");
   });
 
-  it("waits anew under a new leader exactly where something waits", () => {
+  it("handles GAIN_LEADERSHIP in exactly the states that have a delayed action", () => {
     for (const [status, row] of Object.entries(transitions)) {
       const waits = row.DO_REBALANCE !== undefined || row.REMOVE !== undefined;
       assert.equal(row.GAIN_LEADERSHIP !== undefined, waits, status);

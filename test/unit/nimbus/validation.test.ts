@@ -57,11 +57,11 @@ const from = (componentId: string, streamId = "default", grouping: object = { sh
   [[{ componentId, streamId }, grouping]] as never;
 
 describe("a topology's name", () => {
-  it("may be any plain word, of every language", () => {
+  it("may be plain text in any language, with spaces and hyphens", () => {
     for (const name of ["word-count", "wc 2", "词频统计", "a".repeat(150)]) validateName(name);
   });
 
-  it("must not be what Storm, or a file, cannot have", () => {
+  it("is rejected if it is blank, too long, or has characters that Storm or a file name forbids", () => {
     for (const name of ["", "a/b", "a.b", "a:b", "a\\b", " ", "a\nb", "a\0b", "x".repeat(300), "<b>"]) {
       refused(() => validateName(name), /Topology name/);
     }
@@ -69,7 +69,7 @@ describe("a topology's name", () => {
 });
 
 describe("a topology's conf", () => {
-  it("is a JSON object with values that its keys can have", () => {
+  it("must be a JSON object whose values are valid for their keys", () => {
     assert.deepEqual(validateConfText('{"topology.workers": 3, "my.key": [1]}'), {
       "topology.workers": 3,
       "my.key": [1],
@@ -82,7 +82,7 @@ describe("a topology's conf", () => {
     refused(() => validateConfText('{"topology.blobstore.map": {}}'), /topology\.blobstore\.map/);
   });
 
-  it("names only blobs that exist, each by a free name within the worker's folder", () => {
+  it("may name only existing blobs, each with an unused local name inside the worker's folder", () => {
     const blobs = (map: object) => () =>
       validateBlobs(validateConfText(JSON.stringify({ "topology.blobstore.map": map }), true), new Set(["a", "b"]));
     blobs({ a: {}, b: { localname: "./words.txt", uncompress: true } })();
@@ -104,12 +104,12 @@ describe("a topology's conf", () => {
 });
 
 describe("a topology's structure", () => {
-  it("is taken when it is whole", () => {
+  it("is accepted when it is valid, also without bolts", () => {
     check({});
     check({ bolts: new Map() });
   });
 
-  it("needs a spout, and legal ids, each once", () => {
+  it("needs a spout without inputs, and valid, unique ids", () => {
     refused(() => check({ spouts: new Map() }), /no spout.*add one with setSpout/);
     refused(() => check({ bolts: new Map([["__b", bolt("__b")]]) }), /"__b" is not a valid component id/);
     refused(() => check({ bolts: new Map([["s", bolt("s")]]) }), /Duplicate component ids: \[s\]/);
@@ -121,7 +121,7 @@ describe("a topology's structure", () => {
     );
   });
 
-  it("subscribes only to what is there", () => {
+  it("may subscribe only to existing components, streams and fields", () => {
     const with_ = (inputs: ComponentCommon["inputs"]) => () =>
       check({ bolts: new Map([["b", bolt("b", { inputs })]]) });
     refused(with_(from("nobody")), /non-existent component \[nobody\]; the topology has: b, s/);
@@ -135,7 +135,7 @@ describe("a topology's structure", () => {
     with_([])();
   });
 
-  it("is our own code, Java, or processes of any language", () => {
+  it("may have shell and Java components, but no Java grouping on a non-Java bolt", () => {
     const foreign = (object: object) => () =>
       check({ bolts: new Map([["b", { ...bolt("b"), bolt_object: object as never }]]) });
     foreign({ shell: { execution_command: "python3", script: "bolt.py" } })();
@@ -146,7 +146,7 @@ describe("a topology's structure", () => {
     refused(grouped, /a grouping of component "b" is .*org\.example\.G/);
   });
 
-  it("has a size that can be run", () => {
+  it("is rejected if its numbers of executors, tasks or workers are out of range", () => {
     const hinted =
       (parallelism_hint: number, json_conf = "{}") =>
       () =>

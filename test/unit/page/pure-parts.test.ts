@@ -13,8 +13,8 @@ import { assertEvery } from "../../kit/index.ts";
 const happened = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
 const slot = (port: number) => ({ host: "n1", port });
 
-describe("the picture of the page", () => {
-  it("follows what happens: a worker dies in its slot and comes back", () => {
+describe("the page's cluster snapshot", () => {
+  it("applies topology, worker and error events, from submission to removal", () => {
     const id = "wc-1-1";
     let picture = pictureAfter(emptyUiPicture, happened("topology-submitted", { id, name: "wc", status: "ACTIVE" }));
     picture = pictureAfter(picture, happened("topology-scheduled", { id, given: [slot(1), slot(2)], taken: [] }));
@@ -34,7 +34,7 @@ describe("the picture of the page", () => {
     assert.deepEqual(pictureAfter(picture, happened("topology-removed", { id })).topologies, []);
   });
 
-  it("knows who leads and who is there, and ignores what it does not know", () => {
+  it("tracks the leader, nimbuses and supervisors, and ignores unknown events", () => {
     const n1 = { host: "n1", port: 6627 };
     let picture = pictureAfter(emptyUiPicture, happened("nimbus-joined", n1));
     picture = pictureAfter(picture, happened("leader-elected", n1));
@@ -49,7 +49,7 @@ describe("the picture of the page", () => {
 });
 
 describe("a rate", () => {
-  it("is the growth between two heartbeats, kept until the next one, and 0 when none comes", () => {
+  it("is the increase per second between two heartbeats, kept until the next, and 0 if they stop", () => {
     const rates = new Rates();
     assert.deepEqual(
       [
@@ -67,14 +67,14 @@ describe("a rate", () => {
     );
   });
 
-  it("is written in three figures", () => {
+  it("is formatted briefly, with k, M or G for large values", () => {
     const texts = [0, 0.25, 7, 12.34, 999, 1234, 12_345, 123_456, 1_234_567, 12e9].map(shortNumber);
     assert.deepEqual(texts, ["0", "0.3", "7", "12.3", "999", "1234", "12.3k", "123k", "1.2M", "12.0G"]);
   });
 });
 
-describe("an address of the page", () => {
-  it("names its view, whatever the names in it", () => {
+describe("a URL of the page", () => {
+  it("round-trips its view, also with special characters, and falls back to the cluster view", () => {
     const place = { view: "component", id: "a/b-1", component: "c%d #é" } as const;
     assert.deepEqual(placeOf(addressOf(place)), place);
     assert.deepEqual(placeOf("#/topology/x"), { view: "topology", id: "x" });
@@ -96,7 +96,7 @@ describe("the graph of the page", () => {
     __acker: { ":type": "bolt" as const, ":inputs": [input("spout", "__ack_init")] },
   } as unknown as UiGraph;
 
-  it("stands from left to right, with every stream, also round in a circle", () => {
+  it("is laid out from left to right, with an edge for every stream, also with a cycle", () => {
     const { nodes, edges } = placed(shape, false);
     const x = Object.fromEntries(nodes.map((node) => [node.id, node.x]));
     assert.deepEqual(Object.keys(x), ["spout", "split", "count"]);
@@ -110,8 +110,8 @@ describe("the graph of the page", () => {
   });
 });
 
-describe("the words of the page", () => {
-  it("take values, in both languages", () => {
+describe("the page's messages", () => {
+  it("interpolate values in both languages", () => {
     const values = { name: "wc", place: "n1:6700" };
     assert.equal(wordsIn("en")("worker-ended", values), "wc: the worker on n1:6700 ended");
     assert.equal(wordsIn("zh")("worker-ended", values), "wc：n1:6700 上的 worker 结束");

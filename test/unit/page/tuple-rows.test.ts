@@ -32,7 +32,7 @@ const tree: UiTupleTree = {
   tuples: [tuple("s", []), tuple("a", ["s"]), tuple("b", ["s"]), tuple("c", ["a", "b"]), tuple("lost", ["gone"])],
 };
 
-it("each tuple hangs below what it is anchored to, and is shown once", () => {
+it("each tuple is shown once, indented below its anchor", () => {
   assert.deepEqual(
     rowsOf(tree).map((row) => [row.tuple.id, row.depth, row.isJoined]),
     [
@@ -45,7 +45,7 @@ it("each tuple hangs below what it is anchored to, and is shown once", () => {
   );
 });
 
-it("times count from the spout's emit", () => {
+it("times are shown relative to the spout's emit", () => {
   assert.deepEqual(
     [sinceStart(tree, 100.5), sinceStart(tree, 99.999), sinceStart(tree, null)],
     ["+0.50 ms", "+0.00 ms", "–"],

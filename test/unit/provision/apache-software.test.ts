@@ -8,8 +8,8 @@ import { softwareIn } from "../../../provision/apache/software.ts";
 import { javaFiles } from "../../../provision/hosts/containers/java-files.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
-describe("one of Apache's programs", () => {
-  it("is used where it is only if it is a folder on the same machine", () => {
+describe("an Apache distribution", () => {
+  it("is used in place only if it is a folder on the same machine", () => {
     const homeOf = (source: string, isCopied = false) => softwareIn("/lab", "apache-storm", source, isCopied).home;
     assert.equal(homeOf("/opt/storm"), "/opt/storm");
     assert.equal(homeOf("/opt/storm", true), "/lab/apache/opt-storm");

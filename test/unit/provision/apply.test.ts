@@ -65,8 +65,8 @@ async function apply(runtime: Runtime, actions: readonly Action[], fail: { verif
   return { steps, error };
 }
 
-describe("carrying a plan out", () => {
-  it("does every action in order and says so", async () => {
+describe("applying a plan", () => {
+  it("runs every action in order and reports its start and end", async () => {
     const { runtime, finish } = machine();
     const { steps, error } = await finish(apply(runtime, creation));
     assert.equal(error, null);
@@ -103,7 +103,7 @@ describe("carrying a plan out", () => {
     assert.deepEqual(await finish(runtime.fs.list("/c")), []);
   });
 
-  it("gives a file back what it held", async () => {
+  it("restores an overwritten file when the plan fails", async () => {
     const { runtime, finish } = machine();
     await finish(apply(runtime, creation.slice(0, 2)));
     const rewrite: Action = {
@@ -117,8 +117,8 @@ describe("carrying a plan out", () => {
   });
 });
 
-describe("a process of a pid file", () => {
-  it("is known while it runs, and ended by SIGTERM", async () => {
+describe("the process of a pid file", () => {
+  it("is found while it runs, and its pid file is gone after it is terminated", async () => {
     const { runtime, finish } = machine();
     const started = await finish(
       (async () => {
@@ -139,7 +139,7 @@ describe("a process of a pid file", () => {
     assert.equal(await finish(runtime.fs.stat(daemon.pidFile)), null);
   });
 
-  it("is never another one with the same number", async () => {
+  it("is not confused with another process that has the same pid", async () => {
     const { runtime, finish } = machine();
     const other = runtime.processes.pid;
     await finish(

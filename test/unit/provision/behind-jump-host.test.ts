@@ -43,7 +43,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
   }
   const behind = (one: SshServer, other: SshServer) => `port: ${other.port}, proxyJump: "127.0.0.1:${one.port}"`;
 
-  it("are told to shut us out when they close each connection at once, as OpenSSH does after failed logins", async () => {
+  it("is reported as blocking us if SSH closes each connection at once, as after failed logins", async () => {
     const told = new TextEncoder().encode("Not allowed at this time\r\n");
     const listener = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, (socket) => {
       socket.handle({ data: () => {}, close: () => {} });
@@ -83,7 +83,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     }
   }
 
-  it("is talked to, and the talk ends in order", () =>
+  it("exchanges data in both directions, and the connection closes cleanly", () =>
     connected(async (client, server) => {
       const block = new Uint8Array(5_000_000).fill(7);
       client.socket.write(block);
@@ -95,7 +95,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       assert.equal(client.events.at(-1), "close");
     }));
 
-  it("may answer after the end of the question", () =>
+  it("can respond after the client has half-closed the connection", () =>
     connected(async (client, server) => {
       client.socket.write(text("question"));
       client.socket.end();
@@ -107,7 +107,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       assert.equal(client.text, "answer");
     }, false));
 
-  it("hears that it is left, and does not hold up who leaves", () =>
+  it("sees the connection close when the client destroys its socket with data unread", () =>
     connected(async (client, server) => {
       server.socket.write(text("unread"));
       client.socket.pause();
@@ -117,19 +117,19 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       assert.deepEqual(client.events, ["close"]);
     }));
 
-  it("is lost with the jump host", () =>
+  it("is disconnected with ECONNRESET when the jump host drops the connection", () =>
     connected(async (client) => {
       jump.cut();
       assert.equal((await client.closed)?.code, "ECONNRESET");
     }));
 
-  it("is reached straight where there is no jump host", async () => {
+  it("gets no tunnel when no jump host is configured", async () => {
     const { pool, spec } = await open(`port: ${closed.port}`);
     await pool.enter(spec);
     assert.equal(await pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: timeouts.reaction }), null);
   });
 
-  it("is told apart from a jump host, or a host, that forwards nothing", async () => {
+  it("fails with SL-HOST-FORWARD, naming the jump host or host that refuses to forward", async () => {
     for (const [one, other, name] of [
       [closed, node, /^me@127\.0\.0\.1:\d+ does not forward connections/],
       [jump, closed, /^node1 does not forward connections/],
@@ -141,7 +141,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     }
   });
 
-  it("is not waited for longer than was said where its machine is off", async () => {
+  it("fails with SL-HOST-UNREACHABLE within the given timeout when its host is off", async () => {
     await using silent = await startSshServer({ forwards: "silently" });
     await appendFile(home.join(".ssh", "known_hosts"), silent.known);
     const { pool, spec } = await open(behind(silent, node), 100);
@@ -149,7 +149,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     await deadline(off, timeouts.reaction / 2, "the host to be given up");
   });
 
-  it("does not listen: that is told as it is without SSH", async () => {
+  it("fails with EHOSTUNREACH when it does not listen", async () => {
     const { pool } = await open(behind(jump, node));
     const nobody = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, () => {});
     await nobody.close();

@@ -25,7 +25,7 @@ describe("an archive for a container engine", () => {
     assertEvery(bytes.subarray(4 * block), (byte) => byte === 0);
   });
 
-  it("has checksums as tar counts them: the field itself as spaces", async () => {
+  it("computes header checksums as tar does, with the checksum field as spaces", async () => {
     const header = (await packed([{ path: "a", mode: 0o644, content: textFile("") }])).subarray(0, block);
     const told = Number.parseInt(text(header, 148, 8), 8);
     const others = [...header].filter((_, index) => index < 148 || index >= 156);
@@ -35,20 +35,20 @@ describe("an archive for a container engine", () => {
     );
   });
 
-  it("cuts a long name at a slash", async () => {
+  it("splits a long name at a slash", async () => {
     const folder = `${"a".repeat(60)}/${"b".repeat(60)}`;
     const header = (await packed([{ path: `${folder}/c`, mode: 0o644, content: textFile("") }])).subarray(0, block);
     assert.equal(`${text(header, 345, 155)}/${text(header, 0, 100)}`, `${folder}/c`);
   });
 
-  it("counts the bytes of a name, not its letters", () => {
+  it("measures a name in bytes, not in characters", () => {
     const file = { path: `a/${"文".repeat(40)}/c`, isExecutable: false, bytes: Buffer.from("x") };
     assert.equal(readTar(Buffer.concat([tarEntry(file), tarEnd]))?.[0]?.path, file.path);
   });
 });
 
-describe("what ldd says", () => {
-  it("names the libraries of all programs once, and those that are missing", () => {
+describe("parsing ldd's output", () => {
+  it("lists each library of all programs once, and the missing ones", () => {
     const said = [
       "/usr/bin/env:",
       "\tlinux-vdso.so.1 (0x00007ffd3a9f2000)",
@@ -69,8 +69,8 @@ describe("what ldd says", () => {
   });
 });
 
-describe("a file that is read in pieces", () => {
-  it("is an error when it becomes shorter", async () => {
+describe("reading a file in chunks", () => {
+  it("fails with EIO when the file is shorter than expected", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const { runtime } = world.start({ host: "a", name: "reader" });
     const read = async (start: number, end: number): Promise<string> => {

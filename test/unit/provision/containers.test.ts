@@ -11,7 +11,7 @@ import { temporaryDirectory } from "../../kit/index.ts";
 import { startSshServer } from "../../kit/ssh-server.ts";
 
 describe("a container engine", () => {
-  it("is looked for where Docker and Podman listen, and only there where DOCKER_HOST says", () => {
+  it("is looked for at Docker's and Podman's sockets, or only at DOCKER_HOST if that is set", () => {
     const pathsOf = (environment: Record<string, string>) =>
       engineAddresses(environment).map((address) => (address.kind === "socket" ? address.path : address.host));
     assert.deepEqual(pathsOf({}), ["/var/run/docker.sock", "/run/podman/podman.sock"]);
@@ -25,7 +25,7 @@ describe("a container engine", () => {
     assert.deepEqual(pathsOf({ DOCKER_HOST: "tcp://10.0.0.1:2376" }), ["tcp://10.0.0.1:2376"]);
   });
 
-  it("that does not answer is told with its address and what to do", async () => {
+  it("that is unreachable is reported with its address and a hint", async () => {
     await using folder = await temporaryDirectory();
     const options = {
       runtime: realRuntime({ name: "test", self: { command: [] }, level: "error" }),
@@ -76,7 +76,7 @@ describe("a container engine", () => {
   });
 });
 
-describe("a container that is there", () => {
+describe("an existing container", () => {
   const node = { name: "node2", address: "127.0.0.2", ports: [2181, 6627] };
   const wanted = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, needsJava: false };
   const { HostConfig } = containerConfig(wanted, "i:1");
@@ -90,11 +90,11 @@ describe("a container that is there", () => {
   const differing = (changes: object, facts: object = {}) =>
     differences({ ...wanted, ...changes }, { ...there, ...facts }).map(({ en }) => en);
 
-  it("is as it is wanted when it was made from this", () => {
+  it("has no differences from the spec that it was created from", () => {
     assert.deepEqual(differing({}), []);
   });
 
-  it("has Java when it is needed", () => {
+  it("differs from the spec if it lacks the Java that is needed", () => {
     assert.deepEqual(differing({ needsJava: true }), ["Java"]);
     const Config = { Image: "i:0", Labels: containerConfig({ ...wanted, needsJava: true }, "i:1").Labels };
     assert.deepEqual(differing({ needsJava: true }, { Config }), []);
@@ -102,7 +102,7 @@ describe("a container that is there", () => {
     assert.deepEqual(differing({}, { Config }), []);
   });
 
-  it("differs by its ports, its limits and its network", () => {
+  it("differs from the spec if its ports, limits or network do", () => {
     assert.deepEqual(differing({ node: { ...node, address: "127.0.0.3" } }), ["ports"]);
     assert.deepEqual(differing({ node: { ...node, ports: [2181] } }), ["ports"]);
     assert.deepEqual(differing({ limits: { memoryBytes: 1e9 } }), ["processors"]);
@@ -111,8 +111,8 @@ describe("a container that is there", () => {
   });
 });
 
-describe("what a program on a host says", () => {
-  it("begins after the line with its process group, however it is cut", async () => {
+describe("the output of a remote program", () => {
+  it("starts after the line with its process group, however it is chunked", async () => {
     const lines: string[] = [];
     const output = new ProgramOutput((line) => lines.push(line));
     const bytes = Buffer.from("hello from .profile\nstorm-lab runs it in 4711\nfirst\n汉字");

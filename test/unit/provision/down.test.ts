@@ -3,8 +3,8 @@ import { describe, it } from "node:test";
 import { type Place, siteToRemove } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
-describe("a cluster that goes", () => {
-  it("takes a worker along that was launched after the plan was made", async () => {
+describe("removing a cluster", () => {
+  it("also stops a worker that was launched after the plan was made", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     world.registerProgram("worker", () => new Promise<number>(() => {}));
     const { runtime } = world.start({ host: "a", name: "down" });

@@ -9,21 +9,21 @@ import { clusterFileText } from "../../../provision/cluster/template.ts";
 
 const short = "# mine\nzookeeper: apache # as at work\npace: storm\n";
 
-describe("a change of cluster.yaml", () => {
-  it("writes the short form of ZooKeeper's engine out when another key comes to it", async () => {
+describe("editing cluster.yaml", () => {
+  it("expands the short form of ZooKeeper's engine when another key is added", async () => {
     const text = editClusterFile(short, ["zookeeper", "servers"], 5);
     assert.deepEqual((await parseClusterFile(text, "")).zookeeper, { servers: 5, engine: "apache", existing: [] });
     assert.match(text, /# mine\n[\s\S]*# as at work/);
   });
 
-  it("changes the engine of the short form, and leaves it where nothing changes", async () => {
+  it("changes the engine in the short form, and keeps the text if the value is the same", async () => {
     assert.equal(editClusterFile(short, ["zookeeper", "engine"], "apache"), short);
     const text = editClusterFile(short, ["zookeeper", "engine"], "storm-lab");
     assert.equal((await parseClusterFile(text, "")).zookeeper.engine, "storm-lab");
     assert.match(text, /# as at work/);
   });
 
-  it("has a supervisor more with one line more in the list of hosts", async () => {
+  it("adds a supervisor for an added host, unless their count is set", async () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
     const text = clusterFileText({ ...defaultSpec, target: "ssh", hosts });
     const more = await parseClusterFile(text.replace("- node3\n", "- node3\n  - node4\n"), "");
@@ -40,8 +40,8 @@ it("cluster.yaml cannot name ZooKeeper 3.9.3, as a version, an archive or a fold
   for (const source of ["3.9.7", "3.9.30"]) assert.equal((await read(source)).apache.zookeeper, source);
 });
 
-describe("the copy in a cluster's folder", () => {
-  it("names the person's file, and gives both back", () => {
+describe("the copy of cluster.yaml in a cluster's folder", () => {
+  it("round-trips the text and the path of the user's file", () => {
     for (const source of [null, "/srv/lab 1/cluster.yaml", '/a"b\\c/图.yaml']) {
       const file = { text: "# mine\nname: a\n", source };
       assert.deepEqual(readCopy(copyOf(file)), file);

@@ -10,7 +10,7 @@ for (const [version, ending] of [
   ["2", ""],
   ["3", " -- module jedis (auto)"],
 ])
-  it(`files by their coordinates, from version ${version} of its plugin`, () => {
+  it(`maps coordinates to files in the output of version ${version} of Maven's plugin`, () => {
     const lines = [
       "",
       "The following files have been resolved:",

@@ -22,11 +22,11 @@ describe("a call of storm-lab on a host", () => {
     return callNode(host, { do: "observe", layout, files: [], folders: [] });
   }
 
-  it("returns the answer in the last line", async () => {
+  it("returns the response in the last line of output", async () => {
     assert.deepEqual(await call({ answer: { files: [] } }), { files: [] });
   });
 
-  it("fails when the program ends without an answer", async () => {
+  it("fails when the program exits without a response", async () => {
     await assert.rejects(call(), { code: "SL-HOST-PROGRAM" });
   });
 });

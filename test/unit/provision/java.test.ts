@@ -32,7 +32,7 @@ async function machine(env: (at: TemporaryDirectory["join"]) => Record<string, s
 describe("the Java of a machine", () => {
   const login = `echo Welcome\nexport PATH=~/bin JAVA_HOME=~/jdk-17\n`;
 
-  it("is that of JAVA_HOME, then that of PATH, then that of a login", async () => {
+  it("is taken from JAVA_HOME, else from PATH, else from a login shell", async () => {
     const old = { home: "/opt/jdk-1.8", version: 8 };
     const modern = { home: "/opt/jdk-17", version: 17 };
     assert.deepEqual(await machine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login), old);
@@ -40,14 +40,14 @@ describe("the Java of a machine", () => {
     assert.deepEqual(await machine(() => ({}), login), modern);
   });
 
-  it("may be missing, or not be asked for", async () => {
+  it("is reported as missing if none is found, and as unneeded if it was not looked for", async () => {
     assert.equal(await machine(() => ({}), "export PATH=~/bin\n"), "missing");
     assert.equal(javaFactsIn("time 1767225600.250000000\n").java, "unneeded");
   });
 });
 
 describe("Apache Storm 3", () => {
-  it("is known by a version, by the name of its archive, or by the jars in its folder", async () => {
+  it("is detected by a version, by the name of its archive, or by the jars in its folder", async () => {
     await using directory = await temporaryDirectory();
     for (const jar of ["new/lib-common/storm-client-3.2.0.jar", "old/lib/storm-client-2.8.3.jar"]) {
       await mkdir(dirname(directory.join(jar)), { recursive: true });
@@ -63,7 +63,7 @@ describe("Apache Storm 3", () => {
     assert.deepEqual(["3.0.0-SNAPSHOT", "2.6.0-641", "3.2.0-lite.tgz"].map(kindOf), ["version", "version", "archive"]);
   });
 
-  it("takes the oldest Java that runs it, unless the usual one does", () => {
+  it("uses the default Java if it is new enough, else the oldest one that is", () => {
     const others = "java-other 26 /b\njava-other 25 /a\njava-other 21 /c\n";
     const on = (usual: number, rest = others) =>
       javaFactsIn(`storm-name 3.2.0\n${rest}java-home /usual\njava-version ${usual}\n`);

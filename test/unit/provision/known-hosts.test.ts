@@ -31,7 +31,7 @@ const judge = (text: string, host: string, port: number, key: HostKey) =>
   judgeHostKey(parseKnownHosts(text, "known"), host, port, key);
 
 describe("known_hosts", () => {
-  it("knows hosts by plain names, patterns and hashed names, with their ports", () => {
+  it("matches hosts by plain names, patterns and hashed names, with their ports", () => {
     const plain = `# comment\n\nnode1,10.0.0.* ${ed25519.type} ${ed25519.base64} remark\n`;
     for (const host of ["node1", "NODE1", "10.0.0.7"]) {
       assert.deepEqual(judge(plain, host, 22, ed25519), { kind: "known" }, host);
@@ -42,7 +42,7 @@ describe("known_hosts", () => {
     assert.equal(judge(hashed, "node2", 22, ed25519).kind, "unknown");
   });
 
-  it("calls a key changed when another one is known, of whatever kind, and says where", () => {
+  it("reports a changed key, with the line, if the host has another key of any type", () => {
     const text = `node1 ${ecdsa.type} ${ecdsa.base64}`;
     const verdict = judge(`\n${text}`, "node1", 22, ed25519);
     assert.ok(verdict.kind === "changed");
@@ -51,20 +51,20 @@ describe("known_hosts", () => {
     assert.deepEqual(knownKinds(parseKnownHosts(text, "known"), "node1", 22), [ecdsa.type]);
   });
 
-  it("takes a line without a port for other ports, too, but never against their keys", () => {
+  it("accepts a key without a port on other ports too, but reports no changed key there", () => {
     const text = `node1 ${ed25519.type} ${ed25519.base64}`;
     assert.equal(judge(text, "node1", 2222, ed25519).kind, "known");
     assert.equal(judge(text, "node1", 2222, ecdsa).kind, "unknown");
   });
 
-  it("refuses revoked keys, also where the same key is known, and tells of certificate authorities", () => {
+  it("rejects revoked keys, even if also listed as valid, and reports certificate authorities", () => {
     const text = `node1 ${ed25519.type} ${ed25519.base64}\n@revoked * ${ed25519.type} ${ed25519.base64}`;
     assert.equal(judge(text, "node1", 22, ed25519).kind, "revoked");
     const authority = `@cert-authority *.lab ${ed25519.type} ${ed25519.base64}`;
     assert.deepEqual(judge(authority, "node1.lab", 22, ed25519), { kind: "unknown", hasAuthority: true });
   });
 
-  it("gets lines as OpenSSH writes them", () => {
+  it("gets new lines in OpenSSH's format", () => {
     const salt = Buffer.from("vYkLYE4uCnPrdZ/vdmO2nzjQP8g=", "base64");
     assert.equal(knownHostsLine(knownName("Node1", 2222), ecdsa, salt).trimEnd(), hashed.split("\n")[1]);
     assert.equal(knownHostsLine(knownName("node1", 22), ed25519), `node1 ${ed25519.type} ${ed25519.base64}\n`);

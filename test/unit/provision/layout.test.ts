@@ -54,7 +54,7 @@ describe("the layout of a cluster on one machine", () => {
     );
   });
 
-  it("has other addresses for those outside, where ~/.ssh/config has them, and tells clients which is which", () => {
+  it("uses the addresses of ~/.ssh/config from outside, and gives clients the mapping", () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
     const layout = layoutCluster({ ...defaultSpec, target: "ssh", hosts }, folder, true, ["::1", "::2", "::3"]);
     assert.ok(portsOf(layout).includes("::2:2181"));
@@ -65,7 +65,7 @@ describe("the layout of a cluster on one machine", () => {
     );
   });
 
-  it("tells every node and every client where the DRPC servers are, and says nothing of none", () => {
+  it("puts the DRPC servers in every node's and client's conf, and no DRPC keys if there are none", () => {
     const layout = layoutCluster({ ...defaultSpec, drpc: { count: 2 } }, folder, true);
     const texts = [clientStormYaml(layout), ...layout.nodes.map((node) => nodeStormYaml(layout, node))];
     for (const text of texts) {
@@ -78,7 +78,7 @@ describe("the layout of a cluster on one machine", () => {
     assertEvery(none.daemons, ({ role }) => role !== "drpc");
   });
 
-  it("tells each node where its metrics are, and has these ports free", () => {
+  it("puts the metrics ports in each node's conf and in the list of needed ports", () => {
     const layout = layoutCluster(defaultSpec, folder, true);
     assert.ok(portsOf(layout).includes("127.0.0.1:7010"));
     assert.ok(portsOf(layout).includes("127.0.0.3:7020"));
@@ -111,7 +111,7 @@ describe("the layout of a cluster on one machine", () => {
     }
   }
 
-  it("grows by a supervisor on the next node, and moves none", () => {
+  it("puts an added supervisor on the next node, and moves no other daemon", () => {
     const before = layoutCluster(defaultSpec, folder, true);
     const after = layoutCluster({ ...defaultSpec, supervisors: { count: 3, slots: 4 } }, folder, true);
     for (const daemon of before.daemons)
@@ -126,11 +126,11 @@ describe("the layout of a cluster on one machine", () => {
   });
 });
 
-describe("the ports that other machines reach", () => {
+describe("the ports that are open to other machines", () => {
   const told = (changes: Partial<typeof defaultSpec>, names: readonly string[] = []) =>
     openPortLines(layoutCluster({ ...defaultSpec, ...changes }, folder, true, names)).map(({ en }) => en);
 
-  it("are none of a cluster on this machine, and those of Apache Storm, which listens everywhere", () => {
+  it("are none for a local cluster, except with Apache Storm, which listens on all interfaces", () => {
     assert.deepEqual(told({}), []);
     assert.deepEqual(told({ target: "containers" }), []);
     assert.deepEqual(told({ zookeeper: { ...defaultSpec.zookeeper, engine: "apache" } }), []);
@@ -139,7 +139,7 @@ describe("the ports that other machines reach", () => {
     assert.match(line, /port 6627, 6629-6630, 6710-6713, 6720-6723 /);
   });
 
-  it("are told for the firewalls of hosts: what these need of each other, and what others need", () => {
+  it("are listed for firewalls: those between the hosts, and those for users", () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
     const [line = ""] = told({ target: "ssh", hosts }, ["::1", "::2", "::3"]);
     assert.match(line, /ports 2181, 2888, 3772-3774, 3888, 6627-6628, 6700-6703, .* between the hosts,/);
@@ -156,7 +156,7 @@ describe("the cluster's secret", () => {
       ?.slice(key.length + 2);
   const payload = "storm.zookeeper.auth.payload";
 
-  it("is made once, stands in each storm.yaml, and is known to the ZooKeeper servers by its digest alone", () => {
+  it("is generated once and is in each storm.yaml, while ZooKeeper servers get only its digest", () => {
     const first = withSecret(layoutCluster(defaultSpec, folder, true), null, random);
     const client = clientStormYaml(first);
     const secret = JSON.parse(secretOf(client, payload) ?? "") as string;
@@ -172,14 +172,14 @@ describe("the cluster's secret", () => {
     assert.ok(part !== undefined && !part.text.includes(secret));
   });
 
-  it("is what cluster.yaml says, where it says one", () => {
+  it("is taken from cluster.yaml if it is set there", () => {
     const spec = { ...defaultSpec, storm: { [payload]: "me:mine" } };
     const layout = withSecret(layoutCluster(spec, folder, true), null, random);
     assert.equal(secretOf(clientStormYaml(layout), payload), '"me:mine"');
     assert.equal(layout.ensemble.superDigest, digestId("me:mine"));
   });
 
-  it("is told to Apache's workers by the key that they have for it", () => {
+  it("is passed to Apache's workers as storm.zookeeper.topology.auth.payload", () => {
     const spec = { ...defaultSpec, engine: "apache-storm" } as const;
     const layout = withSecret(layoutCluster(spec, folder, true), null, random);
     const text = clientStormYaml(layout);
@@ -194,7 +194,7 @@ describe("the storm.yaml of a node", () => {
   const [, second] = layout.nodes;
   const text = second === undefined ? "" : nodeStormYaml(layout, second);
 
-  it("says where the ensemble is, who the node is, and where it keeps things", () => {
+  it("has the ensemble's addresses, the nimbus seeds, and the node's host, slots and local folder", () => {
     for (const line of [
       'storm.zookeeper.servers: ["127.0.0.1:2181","127.0.0.1:2182","127.0.0.1:2183"]',
       'nimbus.seeds: ["127.0.0.1"]',
@@ -210,7 +210,7 @@ describe("the storm.yaml of a node", () => {
     assert.match(clientStormYaml(layout), /topology\.message\.timeout\.secs: 5\n$/);
   });
 
-  it("has a key of cluster.yaml once, whatever the pace and the node would say", () => {
+  it("has each key of cluster.yaml once, overriding the values of the pace and the node", () => {
     const storm = { "nimbus.task.timeout.secs": 7, "supervisor.slots.ports": [6800] };
     const changed = layoutCluster({ ...defaultSpec, storm }, folder, true);
     const yaml = nodeStormYaml(changed, changed.nodes[1] as ClusterLayout["nodes"][number]);
@@ -232,7 +232,7 @@ describe("the storm.yaml of a node", () => {
     for (const text of [textOf("apache-storm", 1), textOf("storm-lab", 2)]) assert.doesNotMatch(text, /replication/);
   });
 
-  it("leaves Storm's time-outs alone at Storm's pace", () => {
+  it("keeps Storm's default timeouts with pace: storm", () => {
     assert.match(text, /nimbus\.task\.timeout\.secs: 5/);
     const slow = layoutCluster({ ...defaultSpec, pace: "storm" }, folder, true);
     const [node] = slow.nodes;

@@ -12,8 +12,8 @@ const texts = (entries: readonly { readonly text: string }[]) => entries.map(({ 
 const { fs } = realRuntime({ name: "logs", self: { command: [] } });
 const all = () => true;
 
-describe("a log", () => {
-  it("is read by entries: a line with a time, and the lines that go on with it", () => {
+describe("the log reader", () => {
+  it("groups a timestamped line and its continuation lines into one entry", () => {
     const entries = entriesOf(
       [line(1, "one"), "    at author.ts:1\n", "2026-01-31 12:00:02.000 WARN  nimbus two\n"].join("").split("\n"),
     );
@@ -27,7 +27,7 @@ describe("a log", () => {
     assert.match(entries[0]?.text ?? "", /one\n {4}at author\.ts:1$/);
   });
 
-  it("gives its last entries, out of the file that was rotated before too", async () => {
+  it("returns the last entries, including those of the rotated file", async () => {
     await using folder = await temporaryDirectory();
     const path = folder.join("worker.log");
     await writeFile(`${path}.1`, line(1, "one") + line(2, "two"));
@@ -37,7 +37,7 @@ describe("a log", () => {
     assert.deepEqual(await new LogReader(fs, folder.join("none.log")).last(3, all), []);
   });
 
-  it("goes on with what is appended, whole lines only, over a rotation", async () => {
+  it("follows appended lines across a rotation, and returns only complete ones", async () => {
     await using folder = await temporaryDirectory();
     const path = folder.join("worker.log");
     await writeFile(path, line(1, "one"));

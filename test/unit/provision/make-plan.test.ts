@@ -51,7 +51,7 @@ function up(spec: ClusterSpec, observed: Observed): { summary: string; lines: st
 }
 
 describe("the plan of up", () => {
-  it("restarts what another of Apache's programs replaces, and removes the traces of the old workers", () => {
+  it("stops the daemons whose Apache version changes, and removes the old workers' local state", () => {
     const zookeeper = { ...defaultSpec.zookeeper, servers: 1, engine: "apache" } as const;
     const spec: ClusterSpec = { ...defaultSpec, engine: "apache-storm", zookeeper };
     const ended = (apache: Partial<ClusterSpec["apache"]>) =>
@@ -91,7 +91,7 @@ describe("the plan of up", () => {
     });
   });
 
-  it("starts what has died, and nothing else", () => {
+  it("starts only the daemons that have died", () => {
     const observed = everything(defaultSpec);
     const running = new Map([...observed.running].filter(([id]) => id !== "nimbus1"));
     const { summary, lines } = up(defaultSpec, { ...observed, running });
@@ -112,7 +112,7 @@ describe("the plan of up", () => {
     ]);
   });
 
-  it("stops what is not wanted any more, with its workers, and removes its folder", () => {
+  it("stops a supervisor that is no longer needed, with its workers, and removes its folder", () => {
     const observed = { ...everything(defaultSpec), spareNodes: [`${folder}/node2`, `${folder}/node3`] };
     const { lines } = up({ ...defaultSpec, supervisors: { count: 0, slots: 4 } }, observed);
     assert.ok(lines.includes("stop worker node2:6700 (process 201): the cluster does not need it any more"));
@@ -176,13 +176,13 @@ describe("the plan of down", () => {
   });
 });
 
-describe("the plan for what an older version has left", () => {
-  it("closes a folder that others can read, and restarts nothing for it", () => {
+describe("the plan for a cluster that an older version created", () => {
+  it("restricts a folder that others can read to its owner, and restarts nothing", () => {
     const { lines } = up(defaultSpec, { ...everything(defaultSpec), isPrivate: false });
     assert.deepEqual(lines.slice(0, -1), [`let only its owner read ${folder}/`]);
   });
 
-  it("closes the folder of a host whose older program does not report its mode", () => {
+  it("restricts the folder of a host whose older storm-lab does not report its mode", () => {
     const { layout, files, folders } = wanted(defaultSpec);
     const [first] = planUp(layout, files, folders, everything(defaultSpec), "other").actions;
     assert.deepEqual(first, { kind: "restrict", path: folder });

@@ -10,7 +10,7 @@ const named = "storm:\n  storm.scheduler: ../mine/fair.ts\n";
 
 describe("a scheduler in cluster.yaml", () => {
   for (const target of ["target: containers", "target: ssh\nhosts: [a, b, c]"])
-    it(`reaches each nimbus, and no other node: ${target.split("\n")[0]}`, async () => {
+    it(`is copied to each nimbus node, and to no other: ${target.split("\n")[0]}`, async () => {
       const spec = await parseClusterFile(`${target}\nnimbus: { count: 2 }\n${named}`, "cluster.yaml");
       const layout = { ...layoutCluster(spec, "/clusters/c", true), schedulerCode: "MY-CODE" };
       const files = partsOf(layout).flatMap((part) => clusterFiles(layoutWithin(layout), "", [], part.layout));

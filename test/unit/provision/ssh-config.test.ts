@@ -39,7 +39,7 @@ Host *
     assert.equal(readSshConfig(text, "node2").user, "student");
   });
 
-  it("matches patterns, and what they rule out", () => {
+  it("matches host patterns, including negated ones", () => {
     assert.equal(readSshConfig(text, "lab-1").hostName, "10.0.0.1");
     assert.equal(readSshConfig(text, "lab-9").hostName, undefined);
     assert.ok(matchesPatterns("[node1]:2222", ["[node?]:2222"]));
@@ -47,7 +47,7 @@ Host *
     assert.ok(!matchesPatterns("node1", ["!node2"]));
   });
 
-  it("follows included files only where they apply, and leaves their own Host lines to them", () => {
+  it("applies an Include only in a matching block, and keeps its Host lines local to it", () => {
     const outer = "Host node1\n  Include lab.conf\n  Port 1\nHost *\n  Port 2\n";
     assert.deepEqual(includesOf(outer), ["lab.conf"]);
     const included = new Map([["lab.conf", ["User inner\nHost other\nUser never\n"]]]);
@@ -55,7 +55,7 @@ Host *
     assert.deepEqual(readSshConfig(outer, "node2", included), { port: 2, identityFiles: [] });
   });
 
-  it("ends with a file that includes itself", () => {
+  it("does not loop on a file that includes itself", () => {
     const self = "Include self\nUser me\n";
     assert.equal(readSshConfig(self, "node1", new Map([["self", [self]]])).user, "me");
   });

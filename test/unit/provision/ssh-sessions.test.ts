@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { Sessions } from "../../../provision/hosts/ssh/sessions.ts";
 import type { Timers } from "../../../src/base/index.ts";
 
-describe("sessions on one connection", () => {
+describe("SSH sessions on one connection", () => {
   /** Makes timers that run out when the test says so. */
   function timers(): Timers & { runOut(): void } {
     const callbacks = new Set<() => void>();
@@ -24,7 +24,7 @@ describe("sessions on one connection", () => {
     for (let index = 0; index < 8; index++) assert.equal(await sessions.enter(never), true);
   };
 
-  it("are given in turn, when one is left", async () => {
+  it("are granted to waiting callers in order, as others are released", async () => {
     const sessions = new Sessions(timers());
     await fill(sessions);
     const order: string[] = [];
@@ -39,7 +39,7 @@ describe("sessions on one connection", () => {
     await fill(sessions);
   });
 
-  it("are not waited for without end, nor after an interruption", async () => {
+  it("are no longer waited for after a timeout or an abort", async () => {
     const clock = timers();
     const sessions = new Sessions(clock);
     await fill(sessions);

@@ -5,7 +5,7 @@ import { resolveTarget, type SshEntry } from "../../../provision/hosts/ssh/targe
 import { isStormLabError, realRuntime } from "../../../src/base/index.ts";
 import { type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
 
-describe("where and as whom to log in", () => {
+describe("an SSH target", () => {
   const { fs } = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let home: TemporaryDirectory;
 
@@ -32,7 +32,7 @@ Host b
 
   const resolve = (entry: SshEntry) => resolveTarget(fs, { name: "me", home: home.path, agentSocket: "/agent" }, entry);
 
-  it("is what ssh would take when nothing is said", async () => {
+  it("has ssh's defaults when nothing is configured", async () => {
     const target = await resolve({ address: "10.0.0.1" });
     assert.deepEqual(
       [target.host, target.port, target.user, target.agentSocket, target.through],
@@ -45,7 +45,7 @@ Host b
     assert.equal(target.knownHostsFiles[0], home.join(".ssh", "known_hosts"));
   });
 
-  it("comes from the configuration, except what is said", async () => {
+  it("takes its values from the ssh configuration, unless they are given explicitly", async () => {
     const target = await resolve({ address: "alias", user: "student" });
     assert.deepEqual([target.host, target.port, target.user], ["alias.lab", 2200, "student"]);
     assert.deepEqual(target.identityFiles, [home.join("keys", "student-alias.lab-2200")]);
@@ -53,7 +53,7 @@ Host b
     assert.equal(target.knownHostsFiles[0], home.join("known"));
   });
 
-  it("goes through jump hosts, one after the other, unless told otherwise", async () => {
+  it("chains its jump hosts in order, unless the jump host is set to none", async () => {
     const { through } = await resolve({ address: "far" });
     assert.deepEqual([through?.host, through?.port, through?.user], ["10.0.0.2", 2222, "student"]);
     assert.deepEqual([through?.through?.host, through?.through?.user], ["gate", "me"]);
@@ -61,7 +61,7 @@ Host b
     assert.equal((await resolve({ address: "far", jump: "none" })).through, null);
   });
 
-  it("is refused when the way leads in a circle", async () => {
+  it("is rejected when its jump hosts form a cycle", async () => {
     await assert.rejects(resolve({ address: "a" }), (error) => isStormLabError(error, "SL-HOST-JUMPS"));
   });
 });

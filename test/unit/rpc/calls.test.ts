@@ -16,8 +16,8 @@ import { Stage } from "./stage.ts";
 
 const leader: NimbusSummary = { host: "n", port: 6627, uptime_secs: 1, isLeader: true, version: "2.8.8", tlsPort: 0 };
 
-describe("a call", () => {
-  it("brings arguments, options and answers across", async () => {
+describe("an RPC call", () => {
+  it("transfers arguments, options and results", async () => {
     const killed: unknown[] = [];
     const stage = new Stage({
       service: Nimbus,
@@ -40,7 +40,7 @@ describe("a call", () => {
     assert.deepEqual(await stage.finish(calls.getTopologySummaries(), "list"), []);
   });
 
-  it("throws what the method declares, as the exception that it is", async () => {
+  it("throws a declared exception with its type and fields", async () => {
     const stage = new Stage({
       service: DistributedRPC,
       handlers: {
@@ -60,7 +60,7 @@ describe("a call", () => {
     assert.equal(refused.code, "SL-STORM-AUTHORIZATION");
   });
 
-  it("fails on the server in Thrift's words, and the connection lives", async () => {
+  it("that fails on the server gets a Thrift application error, and the connection stays open", async () => {
     const stage = new Stage({
       service: Nimbus,
       handlers: {
@@ -98,7 +98,7 @@ describe("a call", () => {
     assert.deepEqual(LogConfig.decode(LogConfig.encode({})), {});
   });
 
-  it("whose arguments do not fit is not sent, and the connection lives", async () => {
+  it("with invalid arguments is not sent, and the connection stays open", async () => {
     const stage = new Stage({ service: Nimbus, handlers: { isTopologyNameAllowed: () => true } });
     await stage.serve();
     const { calls } = await stage.connect();
@@ -109,8 +109,8 @@ describe("a call", () => {
   });
 });
 
-describe("calls that wait at once", () => {
-  it("are answered as they complete, each with its own answer", async () => {
+describe("concurrent calls", () => {
+  it("resolve in the order of completion, each with its own response", async () => {
     const waiting = new Map<string, (answer: string) => void>();
     const stage = new Stage({
       service: DistributedRPC,
@@ -140,7 +140,7 @@ describe("calls that wait at once", () => {
     assert.equal(client.waitingCount, 0);
   });
 
-  it("are no more than the connection carries", async () => {
+  it("are rejected with SL-RPC-BUSY beyond the connection's limit", async () => {
     const stage = new Stage({ service: DistributedRPC, handlers: { execute: () => new Promise<string>(() => {}) } });
     await stage.serve();
     const { calls } = await stage.connect({ callsMax: 2 });
@@ -150,7 +150,7 @@ describe("calls that wait at once", () => {
   });
 });
 
-describe("a call without answer", () => {
+describe("a call without a response", () => {
   const never = () =>
     new Stage({
       service: DistributedRPC,
@@ -159,7 +159,7 @@ describe("a call without answer", () => {
       },
     });
 
-  it("ends at its deadline, and an answer that comes later is dropped", async () => {
+  it("rejects at its timeout, and a late response is dropped", async () => {
     let answer: ((answer: string) => void) | undefined;
     const stage = new Stage({
       service: DistributedRPC,
@@ -186,7 +186,7 @@ describe("a call without answer", () => {
     assert.ok(stage.world.nowMs - beganMs >= 20_000 && stage.world.nowMs - beganMs < 20_010);
   });
 
-  it("is given up when its signal says so", async () => {
+  it("rejects when its signal is aborted", async () => {
     const stage = never();
     await stage.serve();
     const { calls } = await stage.connect();
@@ -200,7 +200,7 @@ describe("a call without answer", () => {
     assert.equal(await stage.finish(calls.execute({ functionName: "quick" }), "the connection lives"), "now");
   });
 
-  it("is lost with the connection, and later ones are told at once", async () => {
+  it("rejects with SL-RPC-LOST when the connection is lost, as do later calls", async () => {
     const stage = never();
     await stage.serve();
     const client = await stage.connect();
@@ -237,7 +237,7 @@ describe("a call without answer", () => {
 });
 
 describe("a handler", () => {
-  it("learns once that its client has gone before the answer", async () => {
+  it("is notified once when its client disconnects before the response", async () => {
     const gone: string[] = [];
     const answers = new Map<string, (answer: string) => void>();
     const stage = new Stage({
@@ -287,8 +287,8 @@ describe("a handler", () => {
   });
 });
 
-describe("a server that closes", () => {
-  it("sends the answers that it has, and leaves nobody waiting", async () => {
+describe("an RPC server", () => {
+  it("sends its finished responses when it closes, and the pending calls reject", async () => {
     const answers: ((answer: string) => void)[] = [];
     const stage = new Stage({
       service: DistributedRPC,
@@ -319,7 +319,7 @@ describe("a server that closes", () => {
     await stage.finish(server.close(), "closed twice");
   });
 
-  it("cannot begin on a port that is taken", async () => {
+  it("fails with SL-RPC-LISTEN on a port that is in use", async () => {
     const stage = new Stage({ service: DistributedRPC, handlers: {} });
     await stage.serve();
     assert.equal(((await stage.rejection(stage.serving(), "a second")) as StormLabError).code, "SL-RPC-LISTEN");

@@ -60,8 +60,8 @@ async function answered(hex: readonly string[], answers: number): Promise<Answer
   return answersOf(line);
 }
 
-describe("a server", () => {
-  it("reads strict and old headers, and repeats name and sequence id", async () => {
+describe("a Thrift server", () => {
+  it("reads strict and old headers, and echoes the name and sequence id", async () => {
     const old = `${text("execute")} 01 00000007 ${args("old")}`;
     assert.deepEqual(await answered([`${callHead("fffffffe")} ${args("strict")}`, old], 2), [
       { type: 2, name: "execute", sequenceId: -2, text: "strict!" },
@@ -69,7 +69,7 @@ describe("a server", () => {
     ]);
   });
 
-  it("takes null for an argument that a stock client may leave out, and refuses where it may not", async () => {
+  it("accepts a call without an optional argument, and rejects one without a required argument", async () => {
     const [withoutArgs, without] = await answered(
       [`${callHead("00000001")} 0b0001 ${text("f")} 00`, `${callHead("00000002")} 0b0002 ${text("x")} 00`],
       2,
@@ -78,12 +78,12 @@ describe("a server", () => {
     assert.match(without?.text ?? "", /PROTOCOL_ERROR.*functionName: the required field is absent/);
   });
 
-  it("passes over arguments of later versions", async () => {
+  it("skips unknown arguments of later versions", async () => {
     const later = `${callHead("00000001")} 0d0009 0b0c 00000001 ${text("k")} 00 ${args("known")}`;
     assert.equal((await answered([later], 1))[0]?.text, "known!");
   });
 
-  it("says what it does not know, and goes on", async () => {
+  it("returns errors for unknown methods, wrong message types and bad arguments, and keeps serving", async () => {
     const unknown = `80010001 ${text("noSuchCall")} 00000001 00`;
     const reply = `80010002 ${text("execute")} 00000002 00`;
     const brokenArgs = `${callHead("00000003")} 0b0001 7fffffff 61`;
@@ -103,7 +103,7 @@ describe("a server", () => {
     assert.equal(answers[3]?.text, "next!");
   });
 
-  it("answers a one-way call with nothing", async () => {
+  it("sends no response to a one-way call", async () => {
     const oneway = `80010004 ${text("execute")} 00000001 ${args("quiet")}`;
     const onewayUnknown = `80010004 ${text("other")} 00000002 00`;
     const answers = await answered([oneway, onewayUnknown, `${callHead("00000003")} ${args("loud")}`], 1);
@@ -147,7 +147,7 @@ describe("a server", () => {
     );
   });
 
-  it("answers a client that sends no more and still reads", async () => {
+  it("still responds to a client that has half-closed the connection", async () => {
     const answer = Promise.withResolvers<string>();
     const stage = new Stage({ service: DistributedRPC, handlers: { execute: () => answer.promise } });
     await stage.serve();
@@ -163,7 +163,7 @@ describe("a server", () => {
     );
   });
 
-  it("ends a connection that sends no Thrift, in words", async () => {
+  it("closes a connection that sends no Thrift, and logs a warning", async () => {
     const bodies = ["", "80020001", `80010009 ${text("execute")} 00000001 00`, "ffffffff", "00000001"];
     for (const body of bodies) {
       const stage = new Stage({ service: DistributedRPC, handlers: {} });
@@ -179,7 +179,7 @@ describe("a server", () => {
   });
 });
 
-describe("a client", () => {
+describe("a Thrift client", () => {
   async function lostAfter(answer: (sequenceId: number) => Uint8Array): Promise<string> {
     const stage = new Stage({ service: DistributedRPC, handlers: {} });
     const { net } = stage.serverProcess.runtime;
@@ -202,7 +202,7 @@ describe("a client", () => {
     return frameOf(writer.flush());
   };
 
-  it("believes nothing on a connection that answers what nobody asked", async () => {
+  it("rejects a call when the response is unsolicited or malformed", async () => {
     assert.match(await lostAfter((id) => reply(messageType.reply, "execute", id + 1)), /nobody made/);
     assert.match(await lostAfter((id) => reply(messageType.reply, "result", id)), /nobody made/);
     assert.match(await lostAfter((id) => reply(messageType.call, "execute", id)), /no answer but type 1/);

@@ -39,7 +39,7 @@ describe("the blacklist", () => {
     assert.deepEqual([wanting(new Set(["s1"])), wanting(new Set(["s1", "s3"]))].map(isAvoided), [true, false]);
   });
 
-  it("avoids a supervisor that was missing in three rounds of the last ones, for as long as told", () => {
+  it("avoids a supervisor that was missing in three recent rounds, until the resume time is over", () => {
     const gone = cluster(s1, s3);
     const all = cluster(s1, s2, s3);
     const rules = { ...storm, windowRounds: 5, resumeRounds: 4 };
@@ -58,7 +58,7 @@ describe("the blacklist", () => {
     ]);
   });
 
-  it("counts a supervisor whose worker is dead, since it misses a slot", () => {
+  it("counts the slot of a dead worker against its supervisor, unless bad slots are ignored", () => {
     const topologies = [topology("t", 1, [1])];
     const assignments = new Map([["t", [{ slot: { node: "s1", port: 6700 }, executors: [[1, 1] as const] }]]]);
     const deadExecutors = new Map([["t", [[1, 1] as const]]]);
@@ -68,7 +68,7 @@ describe("the blacklist", () => {
     assert.deepEqual(rounds(lenient, [cluster(s1, s2), bad, bad, bad]).avoided, ["", "", "", ""]);
   });
 
-  it("places nothing there, unless there is no other room, and says who it is", () => {
+  it("keeps workers off a listed host unless slots run out, and logs each listing and release", () => {
     const said: string[] = [];
     const rules = { ...storm, toleranceCount: 1, resumeRounds: 3 };
     const scheduler = new BlacklistScheduler(schedulerOf({}), rules, (message) => said.push(message));
@@ -91,7 +91,7 @@ describe("the blacklist", () => {
     ]);
   });
 
-  it("does not wait for ever for what is gone", () => {
+  it("eventually forgets a supervisor that never returns", () => {
     const rules = { ...storm, windowRounds: 3, resumeRounds: 2 };
     const gone = cluster(s1);
     const { end } = rounds(rules, [cluster(s1, s2), gone, gone, gone, gone, gone, gone, gone, gone]);

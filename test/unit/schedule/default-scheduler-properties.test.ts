@@ -10,7 +10,7 @@ const scheduler = schedulerOf({});
 const pick = fc.nat(1000);
 
 describe("any schedule of the default scheduler", () => {
-  it("has one owner a slot and each executor once, in shares that differ by one at most", () => {
+  it("assigns each slot and each executor once, with worker sizes that differ by one at most", () => {
     fc.assert(
       fc.property(arbitraryCluster, (snapshot) => {
         const schedule = scheduler.schedule(snapshot);
@@ -31,7 +31,7 @@ describe("any schedule of the default scheduler", () => {
     );
   });
 
-  it("stays the same when nothing changes, whatever the order in which things are listed", () => {
+  it("stays the same when nothing changes, whatever the order of the input", () => {
     fc.assert(
       fc.property(arbitraryCluster, (snapshot) => {
         const first = scheduler.schedule(snapshot);
@@ -48,7 +48,7 @@ describe("any schedule of the default scheduler", () => {
     );
   });
 
-  it("moves only what was on a node that died, if there is room elsewhere", () => {
+  it("moves only the executors of a dead node, if other nodes have enough free slots", () => {
     fc.assert(
       fc.property(arbitraryCluster, pick, (snapshot, which) => {
         const { first, killed, dead } = killOne(snapshot, which);
@@ -67,7 +67,7 @@ describe("any schedule of the default scheduler", () => {
     );
   });
 
-  it("comes to rest, whole and balanced, after a node died and came back", () => {
+  it("is stable, valid and balanced within three rounds after a dead node returns", () => {
     fc.assert(
       fc.property(arbitraryCluster, pick, (snapshot, which) => {
         const { killed } = killOne(snapshot, which);

@@ -10,7 +10,7 @@ function scheduled(snapshot: ClusterSnapshot): string {
 }
 
 describe("the default scheduler", () => {
-  it("deals executors in turn to slots of different nodes, the node with more free slots first", () => {
+  it("assigns executors round-robin across nodes, the node with the most free slots first", () => {
     const supervisors = [supervisor("s1", 2), supervisor("s2", 3), supervisor("s3", 4)];
     assert.equal(
       scheduled({ supervisors, topologies: [topology("wc", 4, [2, 3, 4])], assignments: noAssignments }),
@@ -23,7 +23,7 @@ describe("the default scheduler", () => {
     );
   });
 
-  it("says how many workers it is short of, and why", () => {
+  it("reports how many workers or executors lack a slot, and why", () => {
     const supervisors = [supervisor("s1", 2)];
     assert.equal(
       scheduled({
@@ -56,7 +56,7 @@ other: Fully Scheduled
     );
   });
 
-  it("serves the older topology first", () => {
+  it("schedules the older topology first", () => {
     const old = topology("z", 1, [1], { launchTimeSecs: 10 });
     const young = topology("a", 1, [1], { launchTimeSecs: 20 });
     assert.equal(
@@ -68,7 +68,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     );
   });
 
-  it("moves what a dead worker had, and gives its slot to nobody in the same round", () => {
+  it("moves a dead worker's executors, and does not reuse its slot in the same round", () => {
     const supervisors = [supervisor("s1", 2), supervisor("s2", 2)];
     const topologies = [topology("wc", 2, [4])];
     const first = scheduler.schedule({ supervisors, topologies, assignments: noAssignments });
@@ -90,7 +90,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     assert.equal(shown(second), "wc: Fully Scheduled\n  s1:6701 1 3\n  s2:6700 2 4\n");
   });
 
-  it("waits for the next round when only the slots of the dead are left", () => {
+  it("waits for the next round when only the slots of dead workers are left", () => {
     const supervisors = [supervisor("s1", 1)];
     const topologies = [topology("wc", 1, [1])];
     const { assignments } = scheduler.schedule({ supervisors, topologies, assignments: noAssignments });
@@ -106,7 +106,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     );
   });
 
-  it("takes more workers as soon as there are slots, and leaves those whose share is right", () => {
+  it("adds workers as soon as slots are free, and keeps those with the right number of executors", () => {
     const topologies = [topology("wc", 4, [10])];
     const small = { supervisors: [supervisor("s1", 3)], topologies, assignments: noAssignments };
     const first = scheduler.schedule(small);
@@ -129,7 +129,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     );
   });
 
-  it("places nothing new on a host that is avoided, and leaves what runs there", () => {
+  it("assigns nothing new to a blacklisted host, and keeps the workers that run there", () => {
     const supervisors = [supervisor("s1", 2), supervisor("s2", 2)];
     const topologies = [topology("a", 2, [2])];
     const first = scheduler.schedule({ supervisors, topologies, assignments: noAssignments });
@@ -150,7 +150,7 @@ b: Not enough slots for 2 workers, so all executors run in 1: 4 in all, 0 free, 
     );
   });
 
-  it("gives a slot that two topologies were given to the older one", () => {
+  it("gives a slot that is assigned to two topologies to the older one", () => {
     const topologies = [topology("a", 1, [1]), topology("b", 1, [1])];
     const worker = { slot: { node: "s1", port: 6700 }, executors: [[1, 1] as const] };
     const assignments = new Map([

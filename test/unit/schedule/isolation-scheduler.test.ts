@@ -30,7 +30,7 @@ prod: Fully Scheduled
     );
   });
 
-  it("takes a machine from others, and lets them wait until it has all", () => {
+  it("evicts other topologies from a machine, and makes them wait until isolated ones are scheduled", () => {
     const free = topology("free", 4, [4]);
     const before = schedulerOf({}).schedule({ supervisors: three, topologies: [free], assignments: noAssignments });
     const { assignments } = before;
@@ -54,7 +54,7 @@ prod: Not enough machines: 0 of 2 for this isolated topology; the next must have
     );
   });
 
-  it("leaves a machine alone on which an isolated topology is as it should be", () => {
+  it("keeps an isolated topology's correct workers in place when another of its machines is lost", () => {
     const snapshot = { supervisors: three, topologies: [topology("prod", 3, [3])], assignments: noAssignments };
     const scheduler = isolating({ prod: 2 });
     const { assignments } = scheduler.schedule(snapshot);
@@ -67,7 +67,7 @@ prod: Not enough machines: 0 of 2 for this isolated topology; the next must have
     );
   });
 
-  it("is sound, balanced and stable", () => {
+  it("makes valid, balanced and stable schedules in which isolated topologies share no host", () => {
     const scheduler = isolating({ t0: 1, t1: 2, t2: 9 });
     fc.assert(
       fc.property(arbitraryCluster, (snapshot) => {

@@ -18,7 +18,7 @@ const answered = (snapshot: ClusterSnapshot, answer: unknown) =>
 const two = { t: ["host-b:6701", "host-a:6700"], u: ["host-b:6700"] };
 
 describe("a user's scheduler", () => {
-  it("chooses the slots, and nimbus deals the executors", async () => {
+  it("chooses the slots, and nimbus distributes the executors over them", async () => {
     const placed = await answered(fresh, two);
     const u = "u: Fully Scheduled\n  b:6700 1\n";
     assert.equal(shown(placed), `t: The scheduler gave it 2 of 3 slots\n  a:6700 2 4 6\n  b:6701 1 3 5\n${u}`);
@@ -30,7 +30,7 @@ describe("a user's scheduler", () => {
     assert.match(shown(swapped), /a:6700 2 4 6\n {2}b:6700 1 3 5\nu: Fully Scheduled\n {2}b:6701 1\n/);
   });
 
-  it("sees living workers, also without their supervisor, and no slot of a dead one", async () => {
+  it("sees live workers, also without their supervisor, but not the slot of a dead one", async () => {
     const running = after(fresh, await answered(fresh, two));
     const hurt = { ...running, supervisors: [supervisor("b", 3)], deadExecutors: new Map([["u", [[1, 1] as const]]]) };
     let asked: SlotQuestion | undefined;
@@ -48,7 +48,7 @@ describe("a user's scheduler", () => {
     });
   });
 
-  it("leaves an impossible round to the default scheduler", async () => {
+  it("is replaced by the default scheduler for a round in which its result is invalid", async () => {
     const java = {
       ...fresh,
       topologies: [topology("t", 3, [2, 4]), topology("u", 1, [1], { closedNodes: new Set(["b"]) })],

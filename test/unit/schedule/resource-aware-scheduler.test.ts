@@ -31,7 +31,7 @@ function withConf(details: TopologyDetails, conf: TopologyDetails["conf"]): Topo
 }
 
 describe("the resource-aware scheduler", () => {
-  it("fills a worker up to its heap, and keeps those together that talk to each other", () => {
+  it("fills a worker up to its heap limit, and co-locates executors that communicate", () => {
     assert.equal(
       scheduled([node("s1", 2000), node("s2", 3000)], [topology("wc", 1, [2, 4, 3])]),
       `wc: Running - Fully Scheduled by DefaultResourceAwareStrategy (9 states traversed, backtracked 0 times)
@@ -46,7 +46,7 @@ describe("the resource-aware scheduler", () => {
     assert.match(scheduled([node("s1", 2000)], [wide]), /6700 1 2\n {2}s1:6701 3 4\n$/);
   });
 
-  it("says what is missing", () => {
+  it("reports why a topology cannot be scheduled: missing resources, nodes or spouts", () => {
     assert.equal(
       scheduled([node("s1", 500, 50)], [topology("big", 1, [6])]),
       `big: ${lacking("768 MB (Available: 500 MB)", "60% CPU (Available: 50 % CPU)")}\n`,
@@ -57,7 +57,7 @@ describe("the resource-aware scheduler", () => {
     assert.equal(scheduled([node("s1", 500)], [spoutless]), "odd: Cannot find a Spout!\n");
   });
 
-  it("knows the strategies that it has, and says so of others", () => {
+  it("accepts a supported strategy, and reports an unknown one", () => {
     const key = "topology.scheduler.strategy";
     const place = (name: string) => scheduled([node("s1", 2000)], [withConf(topology("a", 1, [1]), { [key]: name })]);
     assert.match(
@@ -70,7 +70,7 @@ describe("the resource-aware scheduler", () => {
     );
   });
 
-  it("drives out topologies of lower priority, the lowest first, and no more than needed", () => {
+  it("evicts topologies of lower priority, the lowest first, and no more than needed", () => {
     const low = withConf(topology("low", 1, [4]), { "topology.priority": 20 });
     const lower = withConf(topology("lower", 1, [4]), { "topology.priority": 25 });
     const supervisors = [node("s1", 1100)];
@@ -113,7 +113,7 @@ urgent: Running - Fully Scheduled by DefaultResourceAwareStrategy (4 states trav
     assert.match(scheduled([node("s1", needed - 1)], [sharing]), /Not enough/);
   });
 
-  it("goes back when a way ends, until all fits", () => {
+  it("backtracks from a dead end until all executors fit", () => {
     const component = (id: string, task: number, memory: number): ComponentDetails => {
       const conf = { "topology.component.resources.onheap.memory.mb": memory };
       return { id, kind: "spout", executors: [[task, task]], inputs: [], conf };
@@ -131,7 +131,7 @@ describe("any schedule of the resource-aware scheduler", () => {
     .tuple(arbitraryCluster, fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 9 }))
     .map(([snapshot, numbers]) => scarce(snapshot, numbers));
 
-  it("is sound, and asks of no node more than it has, of no worker more than its heap", () => {
+  it("is valid, and exceeds no node's resources and no worker's heap limit", () => {
     fc.assert(
       fc.property(arbitrary, (snapshot) => {
         const schedule = scheduler.schedule(snapshot);
@@ -140,7 +140,7 @@ describe("any schedule of the resource-aware scheduler", () => {
     );
   });
 
-  it("places a topology whole or not at all", () => {
+  it("assigns all executors of a topology or none", () => {
     fc.assert(
       fc.property(arbitrary, (snapshot) => {
         for (const [id, { unassigned, workers }] of scheduler.schedule(snapshot).status)
@@ -158,7 +158,7 @@ describe("any schedule of the resource-aware scheduler", () => {
     );
   });
 
-  it("serves the highest priority of a user as if the user had nothing else", () => {
+  it("schedules a user's highest-priority topology as if the user had no others", () => {
     fc.assert(
       fc.property(arbitrary, (shared) => {
         const snapshot = { ...shared, topologies: shared.topologies.map((one) => ({ ...one, owner: "ann" })) };
@@ -173,7 +173,7 @@ describe("any schedule of the resource-aware scheduler", () => {
     );
   });
 
-  it("moves only what was on a node that died", () => {
+  it("moves only the executors of a dead node", () => {
     fc.assert(
       fc.property(arbitrary, (many) => {
         const snapshot = { ...many, topologies: many.topologies.slice(0, 1) };

@@ -5,8 +5,8 @@ import { requestOf } from "../../../src/schedule/index.ts";
 
 const storm = new StormConf({}).values;
 
-describe("what an executor asks for", () => {
-  it("is Storm's default, then the topology's word, then the component's", () => {
+describe("an executor's resource request", () => {
+  it("is Storm's default, overridden by the topology's conf, then by the component's", () => {
     const bare = requestOf({ id: "a", conf: {} }, storm);
     assert.deepEqual(bare, { onHeap: 128, offHeap: 0, cpu: 10, generic: new Map() });
     const topology = { ...storm, "topology.component.cpu.pcore.percent": 20 };
@@ -19,7 +19,7 @@ describe("what an executor asks for", () => {
     assert.deepEqual(asked, { onHeap: 300, offHeap: 0, cpu: 50, generic: new Map([["gpu.count", 1]]) });
   });
 
-  it("is for an acker what topology.acker.* says", () => {
+  it("comes from topology.acker.* for an acker", () => {
     const conf = { ...storm, "topology.acker.resources.onheap.memory.mb": 64, "topology.acker.cpu.pcore.percent": 5 };
     assert.deepEqual(requestOf({ id: "__acker", conf: {} }, conf), {
       ...requestOf({ id: "a", conf: {} }, storm),

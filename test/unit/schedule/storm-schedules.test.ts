@@ -9,8 +9,8 @@ import { assignmentsOf, byComponents, exactly, needy, type StormCase, snapshotOf
 const file = join(repositoryRoot, "test", "unit", "schedule", "storm-schedules.json");
 const cases = JSON.parse(readFileSync(file, "utf8")) as readonly StormCase[];
 
-describe("Apache Storm and this room make the same schedule", () => {
-  it("with the default scheduler, to the port, wherever one topology needs slots", () => {
+describe("Apache Storm and storm-lab make the same schedule", () => {
+  it("with the default scheduler, down to the port, when at most one topology needs slots", () => {
     const scheduler = schedulerOf({});
     const alone = cases.filter((one) => one.scheduler === "default" && needy(one).length <= 1);
     assert.ok(alone.length > 60, `${alone.length} cases`);
@@ -20,7 +20,7 @@ describe("Apache Storm and this room make the same schedule", () => {
     }
   });
 
-  it("with the resource-aware scheduler, to the node, topologies of users, priorities and evictions among them", () => {
+  it("with the resource-aware scheduler, down to the node, including users, priorities and evictions", () => {
     const scheduler = schedulerOf({
       "storm.scheduler": "org.apache.storm.scheduler.resource.ResourceAwareScheduler",
       "resource.aware.scheduler.user.pools": { ann: { cpu: 200, memory: 2000 } },

@@ -53,17 +53,17 @@ describe("a stopped run of ci:full", () => {
     return { results: readResults(resultsFile), commits, repeated };
   }
 
-  it("goes on with the same commit: it keeps what has passed, and names what runs again", async () => {
+  it("resumes on the same commit: it keeps what has passed, and lists what runs again", async () => {
     const expected = { results: [passedFile], commits: ["a1"], repeated: [failedFile.name] };
     assert.deepEqual(await continueRun("a1", "a1", false), expected);
   });
 
-  it("begins anew with another commit, or with changes that are not committed", async () => {
+  it("starts over on another commit, or with uncommitted changes", async () => {
     assert.deepEqual(await continueRun("a1", "b2", false), { results: [], commits: ["b2"], repeated: [] });
     assert.deepEqual((await continueRun("a1+changes", "a1+changes", false)).results, []);
   });
 
-  it("goes on with another commit after --resume, and names both", async () => {
+  it("resumes on another commit with --resume, and records both commits", async () => {
     const expected = { results: [passedFile], commits: ["a1", "b2"], repeated: [failedFile.name] };
     assert.deepEqual(await continueRun("a1", "b2", true), expected);
   });

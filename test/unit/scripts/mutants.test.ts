@@ -5,7 +5,7 @@ import { applyMutant, findMutants } from "../../../scripts/mutation/mutants.ts";
 
 const plantAll = (source: string) => findMutants(source).map((mutant) => applyMutant(source, mutant));
 
-it("each fault changes one operator, boolean, condition or call", () => {
+it("each mutant changes one operator, boolean, condition or call", () => {
   assert.deepEqual(plantAll("if (a < b) await f(true);"), [
     "if (false) await f(true);",
     "if (a <= b) await f(true);",
@@ -14,6 +14,6 @@ it("each fault changes one operator, boolean, condition or call", () => {
   ]);
 });
 
-it("types and assertions get no fault", () => {
+it("types and assertions are not mutated", () => {
   assert.deepEqual(plantAll("let done: true;\nassert(a < b);"), []);
 });

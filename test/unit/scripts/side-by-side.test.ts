@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
 import { it } from "node:test";
 import { sideBySide } from "../../../scripts/side-by-side.ts";
 
-it("runs each job once, one for each core at the same time", async () => {
+it("parallel jobs each run once, as many at a time as there are cores", async () => {
   const cores = availableParallelism();
   const jobs = Array.from({ length: 3 * cores }, (_, job) => job);
   const begun: number[] = [];

@@ -38,7 +38,7 @@ describe("the summary of a run", () => {
     assert.equal(ok, false);
   });
 
-  it("shows what tests say of themselves where it is asked for", async () => {
+  it("shows the tests' diagnostics only on request", async () => {
     const files = { "a.test.mjs": 'test("fast", (context) => context.diagnostic("7 ms"));' };
     assert.doesNotMatch((await tallied(files)).text, /7 ms/);
     const { text } = await tallied(files, { notes: true });
@@ -97,7 +97,7 @@ describe("the summary of a run", () => {
     });
   }
 
-  it("lets the file's own last hook close what is open", async () => {
+  it("reports no leak for handles that the file's own after hook closes", async () => {
     const body =
       'import net from "node:net"; const server = net.createServer().listen(0); const timer = setInterval(() => {}, 1000); ' +
       'after(async () => { clearInterval(timer); await new Promise((closed) => server.close(closed)); }); test("x", () => {});';

@@ -27,7 +27,7 @@ describe("the plan of a test run", () => {
     assert.deepEqual([quick.enabledKinds, quick.leftOut], [[], long.files.length]);
   });
 
-  it("reaches a long file by its name, and another kind by its path or by --kinds", () => {
+  it("selects a long file by its name, and another kind by its path or by --kinds", () => {
     assert.deepEqual(plan({ filters: ["e2e/labs"] }).files, ["test/e2e/labs.test.ts"]);
     assert.deepEqual(plan({ filters: ["web/crowd"] }).files, []);
     const web = { files: ["test/web/crowd.test.ts"], leftOut: 0 };

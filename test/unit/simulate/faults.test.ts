@@ -11,8 +11,8 @@ const options: FaultPlanOptions = { kinds: faultKinds, nodes: 3, durationMs: 60_
 const plan = (seed: number, differing: Partial<FaultPlanOptions> = {}) =>
   planFaults(new SeededRandom(seed), { ...options, ...differing });
 
-describe("a plan of faults", () => {
-  it("is that of its seed, in the order of time, within its duration", () => {
+describe("a fault plan", () => {
+  it("is determined by its seed, sorted by time, and within its duration", () => {
     assert.deepEqual(plan(1), plan(1));
     assert.notDeepEqual(plan(1), plan(2));
     for (let seed = 1; seed <= 50; seed++) {
@@ -25,7 +25,7 @@ describe("a plan of faults", () => {
     }
   });
 
-  it("has the kinds that are asked for, none when none is, and all of them sooner or later", () => {
+  it("has only the requested kinds of faults, and every kind over several seeds", () => {
     assert.deepEqual(plan(1, { kinds: [] }), []);
     const some = plan(1, { kinds: ["pause", "partition"] });
     assert.deepEqual([...new Set(some.map(({ fault }) => fault))].sort(), ["partition", "pause"]);
@@ -33,7 +33,7 @@ describe("a plan of faults", () => {
     assert.deepEqual([...new Set(all.map(({ fault }) => fault))].sort(), [...faultKinds].sort());
   });
 
-  it("befalls more nodes of a larger cluster, and nimbus and ZooKeeper no more than in a small one", () => {
+  it("has more node faults in a larger cluster, but about as many nimbus and ZooKeeper faults", () => {
     const count = (nodes: number, victims: readonly string[]) =>
       Array.from({ length: 20 }, (_, seed) => plan(seed, { nodes }))
         .flat()
@@ -44,7 +44,7 @@ describe("a plan of faults", () => {
     assert.ok(count(400, head) < 1.5 * count(3, head));
   });
 
-  it("lets a session end that it means to end", () => {
+  it("makes each session-expiry fault last longer than the session timeout", () => {
     const all = Array.from({ length: 10 }, (_, seed) => plan(seed, { sessionMs: 10_000 })).flat();
     for (const { fault, forMs } of all) if (fault === "session-expiry") assert.ok(forMs > 10_000);
   });

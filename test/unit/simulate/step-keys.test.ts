@@ -12,8 +12,8 @@ const possible: readonly Choice[] = [
   { verb: "start", names: ["zk3"] },
 ];
 
-describe("a key of a stepped world", () => {
-  it("takes a step, or asks which where it could be several", () => {
+describe("a key press in a stepped simulation", () => {
+  it("takes a step, or prompts for a choice if several steps match", () => {
     const meanings = ["next", "2", "3", "w", "s", "k", "h", "b", "q", "x"].map((key) => meaningOf(key, possible, null));
     assert.deepEqual(meanings, [
       { does: "take", choice: "deliver zk1 zk2" },
@@ -29,7 +29,7 @@ describe("a key of a stepped world", () => {
     ]);
   });
 
-  it("answers what was asked, and nothing else does", () => {
+  it("at a prompt selects one of the offered choices, or else does nothing", () => {
     assert.deepEqual(meaningOf("2", possible, "kill"), { does: "take", choice: "kill zk2" });
     for (const key of ["3", "next", "q", "\u001b"])
       assert.deepEqual(meaningOf(key, possible, "kill"), { does: "nothing" });

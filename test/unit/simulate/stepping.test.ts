@@ -6,7 +6,7 @@ import { idsIn } from "../../../src/simulate/stepping/ack-news.ts";
 import { Mailbox } from "../../../src/simulate/stepping/mailbox.ts";
 
 describe("the ids in an XOR", () => {
-  it("are found, and none where there are none", () => {
+  it("are recovered: none for zero, and null if no subset matches", () => {
     const ids = ["00000000000000f1", "bbdf4509a71165e4", "617bdc22266e1c5f"];
     assert.deepEqual(idsIn("bbdf4509a7116515", ids), ids.slice(0, 2));
     assert.deepEqual(idsIn("0000000000000000", ids), []);
@@ -15,14 +15,14 @@ describe("the ids in an XOR", () => {
 });
 
 describe("a file of steps", () => {
-  it("is read as it was written, with remarks of a person's between", () => {
+  it("round-trips, ignoring comments and blank lines", () => {
     const record = { scene: "election", seed: 7, choices: ["deliver zk3 zk1", "wait"] } as const;
     const text = recordText(record);
     assert.equal(text, "storm-lab simulate --step election --seed 7\ndeliver zk3 zk1\nwait\n");
     assert.deepEqual(readRecord(text.replace("wait", "\n# now\r\n  wait "), "mine", "election"), record);
   });
 
-  it("is refused when it is another file", () => {
+  it("is rejected if its header is missing, invalid or for another scene", () => {
     const others = [
       "",
       "# nothing",
@@ -36,7 +36,7 @@ describe("a file of steps", () => {
 });
 
 describe("a mailbox", () => {
-  it("lets only the first on each way through", () => {
+  it("offers only the oldest message of each sender and receiver pair", () => {
     const mailbox = new Mailbox<number>();
     const letter = (from: string, to: string, what: number) => ({ from, to, what, arrive() {}, lose() {} });
     for (const [index, way] of ["ab", "ab", "ba", "ac"].entries())

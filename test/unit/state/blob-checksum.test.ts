@@ -9,7 +9,7 @@ describe("the checksum of a blob", () => {
     assert.equal(new BlobChecksum().update(new Uint8Array(32)).value, 0x8a91_36aa);
   });
 
-  it("does not depend on how the bytes are cut", () => {
+  it("does not depend on how the bytes are chunked", () => {
     const cut = new BlobChecksum().update(Buffer.from("1234")).update(Buffer.from("")).update(Buffer.from("56789"));
     assert.equal(cut.value, 0xe306_9283);
   });

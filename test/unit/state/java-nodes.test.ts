@@ -8,7 +8,7 @@ const node = (hostname: string, version?: string) => ({
   scheduler_meta: new Map(version === undefined ? [] : [["storm-lab.java.version", version]]),
 });
 
-it("the oldest Java of a cluster is that of a node which gets Java workers", () => {
+it("a cluster's oldest Java is the oldest among the nodes that can run Java workers", () => {
   assert.equal(oldestJava(new Map(["21", "11", "17"].map((version) => [version, node("a", version)]))), 17);
   assert.equal(oldestJava(new Map([["a", node("a")]])), null);
 });

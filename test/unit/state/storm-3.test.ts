@@ -14,7 +14,7 @@ const ofStorm3 = zstdCompressSync(beatWith("0a0003000000006b000000"));
 const beat = { storm_id: "w", executor_stats: [], time_secs: 0x6b000000, uptime_secs: 9 };
 
 describe("the data of Apache Storm 3", () => {
-  it("is read like that of Storm 2, and is written as Storm 2 does", () => {
+  it("is decoded like that of Storm 2, and encoded in Storm 2's format", () => {
     const packed = gzipThrift(ClusterWorkerHeartbeat);
     assert.deepEqual([packed.decode(ofStorm2), packed.decode(ofStorm3)], [beat, beat]);
     assert.deepEqual(Buffer.from(packed.encode(beat)), ofStorm2);
@@ -22,7 +22,7 @@ describe("the data of Apache Storm 3", () => {
     assert.throws(() => gzipThrift(ClusterWorkerHeartbeat, 10).decode(ofStorm3), /at most 10 bytes/);
   });
 
-  it("stays when the heartbeats of Storm 2 are removed, and is not taken for garbage", async () => {
+  it("survives the removal of Storm 2's heartbeats, and is recognized as Storm's data", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { servers } = new SimulatedZooKeeper(world);
     const { runtime } = world.start({ host: "a" });

@@ -29,7 +29,7 @@ function text(value: string): number[] {
 const stop = 0;
 const long = (value: number): number[] => [0, 0, 0, 0, 0, 0, 0, value];
 
-describe("a value of Storm", () => {
+describe("a Storm value in a znode", () => {
   it("is shown with the names of its fields", () => {
     const path = "/storm/nimbuses/127.0.0.1";
     assert.deepEqual(dataJson(path, nimbusBytes, false), { data: nimbus, encoding: "gzip+thrift" });
@@ -37,12 +37,12 @@ describe("a value of Storm", () => {
     assert.deepEqual(dataJson(path, nimbusBytes, true), { data: nimbusBytes.toString("base64"), encoding: "base64" });
   });
 
-  it("is shown with field numbers where the path does not say what it is", () => {
+  it("is shown with field numbers if its path does not identify its type", () => {
     const { data } = dataJson("/elsewhere", nimbusBytes, false);
     assert.deepEqual(data, { 1: "127.0.0.1", 2: 21290, 3: 1795465827, 4: false, 5: "2.8.2", 6: 0 });
   });
 
-  it("keeps executors and their places in an assignment readable", () => {
+  it("shows an assignment's executors and their slots readably", () => {
     const node = [...field(11, 1, ...text("n1")), ...field(14, 2, 10, 0, 0, 0, 1, ...long(42)), stop];
     const executor = [10, 0, 0, 0, 2, ...long(3), ...long(4)];
     const places = field(13, 3, 15, 12, 0, 0, 0, 1, ...executor, ...node);
@@ -57,7 +57,7 @@ describe("a value of Storm", () => {
     });
   });
 
-  it("names what Storm numbers, and executors by their tasks", () => {
+  it("shows enums by name, and executors by their task ranges", () => {
     const base = { name: "words", status: "INACTIVE", num_workers: 2 } as const;
     const shown = stormValue("/storm/storms/words-1-2", Buffer.from(StormBase.encode(base)));
     assert.deepEqual([(shown as typeof base).name, (shown as typeof base).status], ["words", "INACTIVE"]);
@@ -87,7 +87,7 @@ describe("a value of Storm", () => {
     });
   });
 
-  it("is nothing else: other bytes, cut ones and longer ones are refused", () => {
+  it("is not decoded from truncated, overlong or other bytes", () => {
     const whole = Buffer.from([...field(8, 1, 0, 0, 0, 7), stop]);
     assert.deepEqual(stormValue("/x", whole), { 1: 7 });
     for (let length = 0; length < whole.length; length++)
@@ -97,7 +97,7 @@ describe("a value of Storm", () => {
     assert.equal(stormValue("/x", Buffer.from(field(15, 1, 8, 0x7f, 0xff, 0xff, 0xff))), null);
   });
 
-  it("never makes reading fail, whatever the bytes", () => {
+  it("is read without throwing, whatever the bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const data = Buffer.from(bytes);

@@ -4,7 +4,7 @@ import { SeededRandom } from "../../../src/base/index.ts";
 import { newUuid } from "../../../src/state/index.ts";
 
 describe("a new uuid", () => {
-  it("looks as Java's random ones do", () => {
+  it("is unique and has the format of Java's random UUIDs (version 4)", () => {
     const random = new SeededRandom(1);
     const made = Array.from({ length: 100 }, () => newUuid(random));
     for (const each of made)

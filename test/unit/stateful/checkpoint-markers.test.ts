@@ -41,15 +41,15 @@ class Bench {
   }
 }
 
-describe("a checkpoint's marker", () => {
-  it("counts when it has come from every task, however often from one", async () => {
+describe("a checkpoint marker", () => {
+  it("takes effect once every upstream task has sent it; duplicates and old ones do not count", async () => {
     const bench = new Bench();
     assert.deepEqual(await bench.come("PREPARE", 4, 1, 1), []);
     assert.deepEqual(await bench.come("PREPARE", 4, 2), ["PREPARE 4", "→ PREPARE 4"]);
     assert.deepEqual(await bench.come("COMMIT", 3, 1, 2), [], "an old one");
   });
 
-  it("is not half there after a rollback", async () => {
+  it("that only some tasks had sent is discarded by a rollback", async () => {
     const bench = new Bench();
     await bench.come("PREPARE", 4, 1);
     assert.deepEqual(await bench.come("ROLLBACK", 4, 1, 2), ["ROLLBACK 4", "→ ROLLBACK 4"]);
@@ -57,7 +57,7 @@ describe("a checkpoint's marker", () => {
     assert.deepEqual(await bench.come("PREPARE", 4, 1), ["PREPARE 4", "→ PREPARE 4"]);
   });
 
-  it("of a spout that has forgotten how far it was begins anew, from what is committed", async () => {
+  it("INITSTATE from a spout that lost its state rolls back, and restarts the transaction ids", async () => {
     const bench = new Bench();
     await bench.come("PREPARE", 40, 1, 2);
     const begun = ["ROLLBACK -1", "INITSTATE -1", "→ INITSTATE -1"];
@@ -65,7 +65,7 @@ describe("a checkpoint's marker", () => {
     assert.deepEqual(await bench.come("PREPARE", 0, 1, 2), ["PREPARE 0", "→ PREPARE 0"]);
   });
 
-  it("fails when it cannot be obeyed, and is asked again; other errors are the worker's end", async () => {
+  it("is failed if its action is refused or the store is down; other errors are rethrown", async () => {
     const bench = new Bench();
     bench.answer = () => false;
     assert.deepEqual(await bench.come("PREPARE", 1, 1, 2), ["PREPARE 1", "failed"]);

@@ -10,8 +10,8 @@ const fields = ["name", "ts"];
 const readings = (...seconds: readonly number[]) => seconds.map((at) => [`at ${at}`, 1000 * at]);
 const tumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).withTimestampField("ts");
 
-describe("windows by the tuples' own time", () => {
-  it("hold them in its order, and late ones have a stream of their own, which the compiler knows", async () => {
+describe("event-time windows", () => {
+  it("order tuples by timestamp, and emit late ones on a separate, type-checked stream", async () => {
     const cluster = new VirtualCluster();
     const [seen, late] = [new Seen(), new Seen()];
     const builder = new TopologyBuilder();
@@ -31,7 +31,7 @@ describe("windows by the tuples' own time", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
-  it("are all over at the end of a run, as if the watermark had passed them", async () => {
+  it("all fire at the end of a run, as if the watermark had passed them", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const record = new ListRecord();
@@ -44,7 +44,7 @@ describe("windows by the tuples' own time", () => {
     assert.deepEqual([record.acks.length, record.fails.length], [5, 0]);
   });
 
-  it("count them in its order, too", async () => {
+  it("by count also order tuples by timestamp", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
@@ -56,7 +56,7 @@ describe("windows by the tuples' own time", () => {
     assert.deepEqual(seen.values, ["at 1 at 2", "at 3 at 4", "at 5"]);
   });
 
-  it("need a number for each", async () => {
+  it("fail on a tuple whose timestamp is missing or not a number", async () => {
     const run = async (windowed: Join) => {
       const builder = new TopologyBuilder();
       builder.setSpout("readings", listSpout(readings(1), new ListRecord(), { fields }));

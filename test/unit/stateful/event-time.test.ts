@@ -26,7 +26,7 @@ function naiveLate(moves: readonly Move[], streams: number, lagMs: number): Set<
 }
 
 describe("event time", () => {
-  it("waits for each input stream, and as long as the lag", () => {
+  it("advances the watermark to the slowest input stream's time minus the lag", () => {
     const time = new EventTime<string>(2, 10);
     time.add("a", "left", "default", 100);
     assert.deepEqual([time.advance(), time.size], [[], 1]);
@@ -43,7 +43,7 @@ describe("event time", () => {
     );
   });
 
-  it("makes the windows that the tuples' own time says, in whatever order they come and whenever is looked", () => {
+  it("yields the windows that the timestamps define, for any arrival order and watermark timing", () => {
     const size = fc.integer({ min: 1, max: 12 });
     const part = fc.oneof(size.map(Count.of), size.map(Duration.of));
     const tuple = fc.record({ stream: fc.constantFrom("a", "b"), ahead: fc.nat(6), behind: fc.nat(15) });
@@ -80,7 +80,7 @@ describe("event time", () => {
     );
   });
 
-  it("takes all that is no later than the lag allows", () => {
+  it("accepts every tuple that is within the lag", () => {
     const steps = fc.array(fc.record({ ahead: fc.nat(9), behind: fc.nat(20) }), { maxLength: 60 });
     fc.assert(
       fc.property(steps, (all) => {

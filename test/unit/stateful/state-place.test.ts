@@ -11,18 +11,18 @@ function address(provider?: string, config?: string): string | null {
   return stateAddress(conf, "/srv/storm-lab", "word-count");
 }
 
-describe("states are kept", () => {
-  it("in memory, unless the topology says where", () => {
+describe("the state provider", () => {
+  it("is memory by default", () => {
     assert.equal(address(), null);
     assert.equal(address("memory"), null);
   });
 
-  it("in SQLite, in a file of the topology's own", () => {
+  it("sqlite uses one file for each topology, unless a file is configured", () => {
     assert.equal(address("sqlite"), "sqlite:/srv/storm-lab/state/word-count.db");
     assert.equal(address("sqlite", "sqlite:/data/counts.db"), "sqlite:/data/counts.db");
   });
 
-  it("in Redis, as Storm's own provider is told of it, too", () => {
+  it("redis takes a URL, or the JSON config of Storm's own provider", () => {
     const provider = "org.apache.storm.redis.state.RedisKeyValueStateProvider";
     assert.equal(address("redis"), "redis://127.0.0.1:6379/0");
     assert.equal(address("redis", "redis://db:7000/1"), "redis://db:7000/1");
@@ -31,7 +31,7 @@ describe("states are kept", () => {
     assert.equal(address(provider, "{}"), "redis://127.0.0.1:6379/0");
   });
 
-  it("nowhere else", () => {
+  it("is rejected if it is unknown or its config is malformed, without leaking a password", () => {
     assert.throws(() => address("org.apache.storm.hbase.state.HBaseKeyValueStateProvider"), {
       code: "SL-STATEFUL-PROVIDER",
     });

@@ -65,7 +65,7 @@ class WordCount extends BaseStatefulBolt<Counts> {
 const words = "a b a c a b".split(" ").map((word) => [word]);
 
 describe("a stateful bolt", () => {
-  it("has its state before the first tuple; a tuple is acked when that is committed", async () => {
+  it("gets its state before the first tuple, and its tuples are acked after a commit", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const calls: string[] = [];
@@ -82,7 +82,7 @@ describe("a stateful bolt", () => {
     assert.deepEqual(cluster.errors, []);
   });
 
-  it("finds its state again with more workers, whose ackers give its tasks other ids", async () => {
+  it("restores its state with more workers, although the added ackers change its task ids", async () => {
     const cluster = new VirtualCluster();
     const countOn = async (workers: number) => {
       const builder = new TopologyBuilder();
@@ -95,7 +95,7 @@ describe("a stateful bolt", () => {
     assert.deepEqual(await countOn(2), { a: 6, b: 4, c: 2 });
   });
 
-  it("works among all kinds of bolts, through which checkpoints pass", async () => {
+  it("works together with basic, windowed and plain bolts, which pass checkpoints on", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
@@ -121,7 +121,7 @@ describe("a stateful bolt", () => {
     assert.equal(report.components.lines?.acked, 3);
   });
 
-  it("wants anchors and ackers", async () => {
+  it("fails on unanchored tuples, without ackers, or with an unknown state provider", async () => {
     const run = async (conf: Conf) => {
       const builder = new TopologyBuilder();
       builder.setSpout("numbers", listSpout(numbers(1), new ListRecord()));
@@ -141,7 +141,7 @@ describe("a stateful bolt", () => {
     await assert.rejects(run({ "topology.state.provider": "hbase" }), withCode("SL-STATEFUL-PROVIDER"));
   });
 
-  it("saves what is under way in a topology that is deactivated, such as to be killed", async () => {
+  it("still commits and acks pending tuples after the topology is deactivated", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
@@ -166,7 +166,7 @@ describe("a stateful bolt", () => {
     assert.throws(() => builder.createTopology(), withCode("SL-STATEFUL-CYCLE"));
   });
 
-  it("goes on in a later run with the state of an earlier one", async () => {
+  it("restores the state of an earlier run", async () => {
     const cluster = new VirtualCluster();
     const conf = { "topology.state.provider": "sqlite", "topology.state.provider.config": "sqlite:/data/counts.db" };
     for (const a of [3, 6]) {
@@ -205,7 +205,7 @@ class WindowSum extends BaseStatefulWindowedBolt<Counts> {
 }
 
 describe("a stateful bolt with windows", () => {
-  it("has both, up to the end of a run", async () => {
+  it("keeps its state across windows, including the partial window at the end of a run", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const seen = new Seen();

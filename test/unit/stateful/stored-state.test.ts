@@ -13,8 +13,8 @@ async function opened(store: MemoryStore): Promise<StoredState<unknown>> {
   return state;
 }
 
-describe("a state", () => {
-  it("comes back as it was committed, to another life too", async () => {
+describe("a stored state", () => {
+  it("has only committed values when it is reopened", async () => {
     const store = new MemoryStore();
     const state = await opened(store);
     state.put("a", 1);
@@ -38,7 +38,7 @@ describe("a state", () => {
     assert.deepEqual(contents(await opened(store)), new Map([["a", 2]]));
   });
 
-  it("goes back to what was committed last", async () => {
+  it("rolls back to the last commit", async () => {
     const state = await opened(new MemoryStore());
     state.put("a", { count: 1 });
     await state.prepare(0);
@@ -52,7 +52,7 @@ describe("a state", () => {
     assert.deepEqual([state.get("b"), state.get("b", 4), state.delete("b")], [undefined, 4, undefined]);
   });
 
-  it("is the last committed one after any history, whenever its worker dies", async () => {
+  it("equals the last commit after a rollback or a worker's crash, for any history", async () => {
     const key = fc.constantFrom("a", "b", 1, "1");
     const put = fc.tuple(fc.constant("put" as const), key, fc.nat(9));
     const other = fc.constantFrom(
@@ -90,8 +90,8 @@ describe("a state", () => {
   });
 });
 
-describe("a value as text", () => {
-  it("comes back the same, whatever a tuple may carry", () => {
+describe("a state value encoded as text", () => {
+  it("round-trips for every type that a tuple can carry", () => {
     const leaf = fc.oneof(
       fc.string(),
       fc.double(),
@@ -123,7 +123,7 @@ describe("a value as text", () => {
     );
   });
 
-  it("is refused when nothing would come back", () => {
+  it("is rejected if it cannot be decoded again, with the path of the offending part", () => {
     const wrong = [() => 1, Symbol("s"), new (class Car {})(), undefined];
     for (const value of wrong) assert.throws(() => valueToText(value), { code: "SL-STATEFUL-VALUE" });
     const within = { code: "SL-STATEFUL-VALUE", message: "a value of a state has something at .cars[1] that is a Car" };

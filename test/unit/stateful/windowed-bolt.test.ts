@@ -25,7 +25,7 @@ describe("a windowed bolt", () => {
     assert.ok(cluster.runtime.clock.monotonicMs() - beganMs < 1000, "nobody waits for tuples that will not come");
   });
 
-  it("gets windows by time when their time is over, also when nothing comes any more", async () => {
+  it("gets time windows when they end, also when no more tuples arrive", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
@@ -39,7 +39,7 @@ describe("a windowed bolt", () => {
     assert.deepEqual(seen.values, ["1", "1 2 3", "2 3 4 5", "4 5"]);
   });
 
-  it("may take its time: windows come one after the other, and none is left out", async () => {
+  it("that is slow gets its windows one at a time, and misses none", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     let working = 0;
@@ -80,7 +80,7 @@ describe("a windowed bolt", () => {
     assert.deepEqual(seen, ["1 2", "5 6", "3 4"]);
   });
 
-  it("that reads from another one gets all that this one brings, at the end of a run too", async () => {
+  it("downstream of another gets all of its output, also at the end of a run", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
@@ -95,7 +95,7 @@ describe("a windowed bolt", () => {
   });
 });
 
-describe("a window that cannot be", () => {
+describe("an invalid window", () => {
   const refusal = async (windowed: Join, conf = {}) => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
@@ -104,7 +104,7 @@ describe("a window that cannot be", () => {
     await cluster.complete(builder.createTopology(), conf);
   };
 
-  it("is refused: one that keeps its tuples until they time out, or until the spout waits for them", async () => {
+  it("is rejected if it exceeds topology.message.timeout.secs or topology.max.spout.pending", async () => {
     const long = () => new Join().withWindow(Duration.seconds(20), Duration.seconds(10));
     await refusal(long(), { "topology.message.timeout.secs": 30 });
     await assert.rejects(refusal(long(), { "topology.message.timeout.secs": 29 }), withCode("SL-WINDOW-LIMIT"));
@@ -114,7 +114,7 @@ describe("a window that cannot be", () => {
     await refusal(wide(), { "topology.max.spout.pending": 100 });
   });
 
-  it("is refused: none at all, one of no time, late tuples where none is late", async () => {
+  it("is rejected if it is unset, has zero length, or has a late-tuple stream without timestamps", async () => {
     await assert.rejects(refusal(new Join()), withCode("SL-WINDOW"));
     await assert.rejects(refusal(new Join().withTumblingWindow(Duration.of(0))), withCode("SL-WINDOW"));
     const late = new Join().withTumblingWindow(Count.of(1)).withLateTupleStream("late");

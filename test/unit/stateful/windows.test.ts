@@ -47,7 +47,7 @@ class Bench {
 const at = (...times: readonly number[]): Came[] => times.map((atMs, index) => ({ item: index + 1, atMs }));
 
 describe("windows", () => {
-  it("by count that follow each other", () => {
+  it("that tumble by count fire when full, without overlap", () => {
     const bench = new Bench({ length: Count.of(2), slide: Count.of(2) }).add(...at(0, 0, 0, 0, 0));
     assert.deepEqual(bench.items, [
       [1, 2],
@@ -56,7 +56,7 @@ describe("windows", () => {
     assert.deepEqual([bench.left, bench.made.size, bench.made.dueMs], [[1, 2, 3, 4], 1, null]);
   });
 
-  it("by count that slide: the first are not full yet", () => {
+  it("that slide by count fire at each slide, the first ones partly filled", () => {
     const bench = new Bench({ length: Count.of(4), slide: Count.of(2) }).add(...at(0, 0, 0, 0, 0, 0));
     assert.deepEqual(bench.items, [
       [1, 2],
@@ -72,7 +72,7 @@ describe("windows", () => {
     });
   });
 
-  it("by time have what came until their end, and are over after it", () => {
+  it("by time include tuples up to their end, and fire just after it", () => {
     const bench = new Bench({ length: Duration.of(10), slide: Duration.of(5) }, 100).add(...at(101, 105, 106));
     assert.deepEqual([bench.items, bench.made.dueMs], [[[1, 2]], 111]);
     bench.look(110);
@@ -83,7 +83,7 @@ describe("windows", () => {
     assert.deepEqual([bench.left, bench.made.size, bench.made.dueMs], [[1, 2, 3], 0, null]);
   });
 
-  it("of the last while, looked at every so many: what is too old leaves though nothing comes", () => {
+  it("with a time length and a count slide expire old tuples even when none arrive", () => {
     const bench = new Bench({ length: Duration.of(10), slide: Count.of(2) }).add(...at(0, 8, 9));
     assert.deepEqual([bench.items, bench.made.dueMs], [[[1, 2]], 10]);
     bench.look(18);
@@ -92,7 +92,7 @@ describe("windows", () => {
     assert.deepEqual(bench.windows.at(-1), { items: [4], fresh: [4], expired: [1, 2, 3], startMs: 10, endMs: 20 });
   });
 
-  it("of the last so many, looked at every while, but only when some have come", () => {
+  it("with a count length and a time slide fire only if new tuples have arrived", () => {
     const bench = new Bench({ length: Count.of(2), slide: Duration.of(5) }).add(...at(1, 2, 3)).look(1000);
     assert.deepEqual([bench.items, bench.left, bench.made.dueMs], [[[2, 3]], [1], null]);
     bench.add({ item: 4, atMs: 1001 }).look(1006);
@@ -102,7 +102,7 @@ describe("windows", () => {
     ]);
   });
 
-  it("with gaps between them: what is in none leaves before the next one comes", () => {
+  it("with gaps between them release tuples that belong to no window at once", () => {
     const leftOf = (length: Count | Duration, slide: Count | Duration, times: number[]) =>
       new Bench({ length, slide }).add(...at(...times)).made.size;
     assert.equal(leftOf(Count.of(10), Count.of(500), Array(150).fill(0)), 0);
@@ -111,7 +111,7 @@ describe("windows", () => {
     assert.equal(leftOf(Duration.of(10), Duration.of(500), [1, 2, 3, 491, 492]), 2);
   });
 
-  it("are what their definition says, whatever comes; nothing is lost, and nothing leaves twice", () => {
+  it("match a naive implementation for any input, and release each tuple exactly once", () => {
     const size = fc.integer({ min: 1, max: 12 });
     const part = fc.oneof(size.map(Count.of), size.map(Duration.of));
     const gaps = fc.array(fc.oneof(fc.nat(3), fc.nat(40)), { maxLength: 60 });
@@ -135,8 +135,8 @@ describe("windows", () => {
   });
 });
 
-describe("a window", () => {
-  it("is so many tuples or so much time: whole ones above 0", () => {
+describe("a window size", () => {
+  it("is an integer: a positive count, or a duration that is not negative", () => {
     for (const count of [0, -1, 1.5, Number.NaN]) assert.throws(() => Count.of(count), { code: "SL-WINDOW" });
     for (const ms of [-1, 0.5, Number.POSITIVE_INFINITY]) assert.throws(() => Duration.of(ms), { code: "SL-WINDOW" });
     assert.deepEqual(

@@ -104,13 +104,13 @@ describe("a slot", () => {
     it(what, () => assert.equal(step(state, facts as Partial<SlotFacts>), expected));
   }
 
-  it("takes executors in another order for the same", () => {
+  it("treats assignments that differ only in the order of executors as equal", () => {
     assert.ok(equivalent(wc, assignment("wc-1-1", [2, 3], [1, 1])));
     assert.ok(!equivalent(wc, assignment("wc-2-1", [1, 1], [2, 3])));
   });
 });
 
-describe("whatever happens, a slot", () => {
+describe("for any sequence of events, a slot", () => {
   const factsOf = fc.record({
     wanted: fc.constantFrom(null, wc, other, assignment("rank-2-2", [1, 4])),
     code: fc.constantFrom("absent", "coming", "present"),
@@ -122,7 +122,7 @@ describe("whatever happens, a slot", () => {
     notBeforeMs: fc.nat(10_000),
   });
 
-  it("never has two workers, and buries each that it launched", () => {
+  it("never has two workers, and never cleans up a live one", () => {
     fc.assert(
       fc.property(fc.array(factsOf, { maxLength: 60 }), (events) => {
         let state: SlotState = empty;
@@ -153,7 +153,7 @@ describe("whatever happens, a slot", () => {
     );
   });
 
-  it("comes to run what is wanted when the world does its part, and to rest when nothing is", () => {
+  it("converges to RUNNING with its assignment, or to EMPTY without one", () => {
     fc.assert(
       fc.property(fc.array(factsOf, { maxLength: 30 }), fc.constantFrom(null, wc, other), (events, wanted) => {
         let state: SlotState = empty;

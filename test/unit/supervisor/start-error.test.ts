@@ -22,7 +22,7 @@ function readAfter(log: string, printed = ""): Promise<string | null> {
   return world.finish(read(), { what: "the error is read" });
 }
 
-describe("the error of a Java worker's start", () => {
+describe("a Java worker's startup error", () => {
   const failure = `${logLine("ERROR", "Received error in thread main.. terminating worker...")}java.lang.Error: wrapped
 \tat org.apache.storm.utils.Utils.handleUncaughtException(Utils.java:674) ~[storm-client-2.8.3.jar:2.8.3]
 Caused by: java.io.InvalidClassException: Count; local class incompatible
@@ -30,7 +30,7 @@ Caused by: java.io.InvalidClassException: Count; local class incompatible
 ${logLine("ERROR", "Halting process: Worker died")}java.lang.RuntimeException: Halting process
 `;
 
-  it("is the original cause of this worker's first error", async () => {
+  it("is the root cause of this worker's first logged error", async () => {
     const frame = "java.io.ObjectStreamClass.initNonProxy(ObjectStreamClass.java:597)";
     assert.equal(await readAfter(failure), `InvalidClassException: Count; local class incompatible\n\tat ${frame}`);
   });
@@ -40,7 +40,7 @@ ${logLine("ERROR", "Halting process: Worker died")}java.lang.RuntimeException: H
     assert.equal(await readAfter("", printed), "Unrecognized VM option 'UseConcMarkSweepGC'");
   });
 
-  it("is left to the worker once a component has started", async () => {
+  it("is not reported by the supervisor once a component has started", async () => {
     assert.equal(await readAfter(logLine("INFO", "Preparing bolt count:[2]") + failure), null);
   });
 });

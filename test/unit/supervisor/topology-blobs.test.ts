@@ -7,7 +7,7 @@ import { javaOfNode } from "../../../src/java/daemon/index.ts";
 import { placeBlob } from "../../../src/supervisor/topology-blobs.ts";
 import { temporaryDirectory } from "../../kit/index.ts";
 
-it("a node replaces a blob as a whole, and keeps the old one when the new one is broken", async () => {
+it("a node replaces a blob atomically, and keeps the old one when the new one is broken", async () => {
   await using node = await temporaryDirectory();
   const runtime = realRuntime({ name: "test", self: { command: [] } });
   const tools = { ...javaOfNode(runtime, node.path), unzip: () => assert.fail("no zip") };

@@ -26,7 +26,7 @@ function inputText({ componentId, streamId, grouping }: InputSpec): string {
   return `${streamId} ${grouping.type}${"fields" in grouping ? `(${grouping.fields})` : ""}`;
 }
 
-test("the description is plain data: what goes through JSON comes back the same", () => {
+test("a topology's description is plain data that round-trips through JSON", () => {
   const description = described((builder) => {
     const lines = builder.setSpout("lines", new LineSpout(), 2);
     const words = builder.setBolt("words", new SplitBolt(), 4).shuffleGrouping(lines).setNumTasks(8);
@@ -77,7 +77,7 @@ test("components are in the order of their ids, whatever the order of the calls"
   for (const order of orders) assert.deepEqual(order, ["B", "_", "a10", "a9", "b", "词"]);
 });
 
-test("each grouping, on the default stream and on another, by handle and by id", () => {
+test("each grouping is recorded, on the default stream or a named one, by handle or by id", () => {
   const description = described((builder) => {
     const spout = builder.setSpout("spout", new LineSpout());
     const sink = (index: number) => builder.setBolt(`sink${index}`, new SinkBolt());
@@ -102,7 +102,7 @@ test("each grouping, on the default stream and on another, by handle and by id",
   ]);
 });
 
-test("the last grouping of a stream counts, as in Storm, with a warning", () => {
+test("the last grouping of a stream wins, as in Storm, with a warning", () => {
   const description = described((builder) => {
     const spout = builder.setSpout("spout", new LineSpout());
     builder
@@ -118,7 +118,7 @@ test("the last grouping of a stream counts, as in Storm, with a warning", () => 
   ]);
 });
 
-test("a handle knows its id, so a bolt may subscribe to what is declared later", () => {
+test("a handle exposes its id, and a bolt may subscribe to a component that is declared later", () => {
   const builder = new TopologyBuilder();
   const sink = builder.setBolt("sink", new SinkBolt());
   sink.shuffleGrouping(builder.setSpout("spout", new LineSpout()));
@@ -160,7 +160,7 @@ test("the builder's conf calls set Storm's keys, over the component's own", () =
   assert.deepEqual(component(description, "sink").conf, { "topology.debug": false });
 });
 
-test("keys that count for the whole topology have no effect in a component's conf, which is said", () => {
+test("a topology-wide key in a component's conf gets a warning that it has no effect", () => {
   const { warnings } = described((builder) => {
     const spout = builder.setSpout("spout", new LineSpout()).setNumTasks(2).setMaxSpoutPending(7);
     spout.addConfiguration("topology.message.timeout.secs", 7).addConfiguration("own.key", 7);
@@ -170,7 +170,7 @@ test("keys that count for the whole topology have no effect in a component's con
   ]);
 });
 
-test("what was described does not change with the builder", () => {
+test("a created topology's description is unaffected by later builder calls", () => {
   const builder = new TopologyBuilder();
   const spout = builder.setSpout("spout", new LineSpout());
   const sink = builder.setBolt("sink", new SinkBolt()).shuffleGrouping(spout);
@@ -182,7 +182,7 @@ test("what was described does not change with the builder", () => {
   assert.equal(builder.createTopology().description.components.length, 3);
 });
 
-test("Values is the list itself", () => {
+test("new Values(…) returns a plain array of its arguments", () => {
   const values = new Values("storm", undefined, [1]);
   assert.ok(Array.isArray(values));
   assert.deepEqual(values, ["storm", undefined, [1]]);
@@ -191,7 +191,7 @@ test("Values is the list itself", () => {
   assert.deepEqual(new Values(), []);
 });
 
-test("Fields", () => {
+test("Fields looks up names by index and indexes by name, and prints as a list", () => {
   const fields = new Fields("word", "num");
   assert.equal(fields.size, 2);
   assert.equal(fields.get(1), "num");

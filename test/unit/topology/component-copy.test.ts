@@ -47,7 +47,7 @@ function assertNotCopied(held: unknown, what: RegExp): void {
   });
 }
 
-test("the first task has the author's object, each further one its own copy of the same class", () => {
+test("the first task gets the user's object, and each further task its own copy of the same class", () => {
   const bolt = new HoldingBolt({ list: [1, { deep: true }] });
   const topology = topologyWith(bolt);
   const tasks = [0, 1, 2].map(() => topology.makeComponent("bolt") as typeof bolt);
@@ -111,7 +111,7 @@ test("data of every kind is copied faithfully", () => {
   assert.deepEqual(held[Symbol.for("own") as keyof typeof held], ["s"]);
 });
 
-test("what two members share, the copies of them share", () => {
+test("members that share an object still share one in the copy", () => {
   const shared = new Map([["a", 1]]);
   const bytes = new Uint8Array(4);
   const copy = copyOf({ one: shared, two: shared, view: bytes, sameView: bytes });
@@ -119,7 +119,7 @@ test("what two members share, the copies of them share", () => {
   assert.equal(copy.view, copy.sameView);
 });
 
-test("SL-COMPONENT-COPY names the member that is no data", () => {
+test("SL-COMPONENT-COPY names the member that cannot be copied", () => {
   assertNotCopied({ list: [0, () => 1] }, /^bolt\.held\.list\.1 cannot be copied for each task: it is a function$/);
   assertNotCopied(Symbol("s"), /^bolt\.held cannot be copied for each task: it is a symbol$/);
   assertNotCopied(new Map([["k", () => 1]]), /^bolt\.held\.k cannot be copied for each task: it is a function$/);
@@ -143,7 +143,7 @@ test("SL-COMPONENT-COPY names the member that is no data", () => {
   );
 });
 
-test("SL-COMPONENT-COPY for private members, of the component, its ancestors and what it holds", () => {
+test("SL-COMPONENT-COPY is thrown for #private members: own, inherited or nested", () => {
   class Secret extends SinkBolt {
     readonly #count = 1;
     count(): number {
@@ -166,7 +166,7 @@ test("SL-COMPONENT-COPY for private members, of the component, its ancestors and
   assertNotCopied(new minified(), /^bolt\.held\.#b cannot be copied/);
 });
 
-test("mentioning a private name is not having one", () => {
+test("a # in a comment or a string is not mistaken for a private member", () => {
   class Mentions extends SinkBolt {
     // Not a member: see#also, a.#b
     readonly colour = "#fff";
@@ -179,14 +179,14 @@ test("mentioning a private name is not having one", () => {
   assert.ok(topology.makeComponent("bolt") instanceof Mentions);
 });
 
-test("a function makes one for each task, and then anything may be a member", () => {
+test("a factory function creates one component for each task, so its members may be anything", () => {
   let made = 0;
   const topology = topologyWith(() => new HoldingBolt(() => made++));
   const tasks = [0, 1, 2].map(() => topology.makeComponent("bolt"));
   assert.equal(new Set(tasks).size, 3);
 });
 
-test("a topology that is built anew for each task gives each the author's own object", () => {
+test("a topology that is rebuilt for each task gives each task a new object, without copying", () => {
   const build = () => topologyWith(new HoldingBolt(() => 1));
   const topology = rebuiltPerTask(build(), build);
   const tasks = [0, 1, 2].map(() => topology.makeComponent("bolt"));

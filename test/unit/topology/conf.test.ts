@@ -72,14 +72,14 @@ const good: Readonly<Record<keyof typeof wants, readonly unknown[]>> = {
   text: ["redis://db/0"],
 };
 
-test("every key of the defaults has a rule, and every default keeps it", () => {
+test("every default conf key has a validation rule, and its default value passes it", () => {
   assert.deepEqual(Object.keys(topologyDefaults).sort(), Object.keys(ruled).sort());
   validateConf(topologyDefaults, "the defaults");
 });
 
 const described = (value: unknown) => (typeof value === "string" ? JSON.stringify(value) : String(value));
 
-test("SL-CONF-VALUE names the key, the value, the place, the rule and Storm's default", () => {
+test("SL-CONF-VALUE names the key, the value, the conf, the rule and Storm's default", () => {
   for (const [key, rule] of Object.entries(ruled)) {
     for (const value of bad[rule]) {
       assertRefused(() => validateConf({ [key]: value }, "the topology's conf"), {
@@ -93,7 +93,7 @@ test("SL-CONF-VALUE names the key, the value, the place, the rule and Storm's de
   }
 });
 
-test("null is a value only where it is the default, or one executor a worker", () => {
+test("null is valid only where it is the default or means one executor for each worker", () => {
   for (const key of Object.keys(ruled)) {
     const check = () => validateConf({ [key]: null }, "the topology's conf");
     if (topologyDefaults[key] === null || ruled[key] === "naturalOrNull") assert.doesNotThrow(check);
@@ -101,7 +101,7 @@ test("null is a value only where it is the default, or one executor a worker", (
   }
 });
 
-test("other keys are the author's own", () => {
+test("user-defined conf keys are accepted with any value", () => {
   const own = { "word.count.minimum": -1, constructor: 1, toString: "x", nested: { a: undefined } };
   validateConf(own as unknown as Conf, "the topology's conf");
 });

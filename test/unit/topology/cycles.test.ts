@@ -19,7 +19,7 @@ test("chains and diamonds are no cycles", () => {
   assert.deepEqual(cyclesOf(graph({ a: [], b: ["a"], c: ["a"], d: ["b", "c"] })), []);
 });
 
-test("a component that subscribes to itself, a ring, and two rings that share a component", () => {
+test("self-subscriptions, rings and rings that share a component are found as cycles", () => {
   assert.deepEqual(cyclesOf(graph({ a: [], b: ["a", "b"] })), [["b"]]);
   assert.deepEqual(cyclesOf(graph({ a: [], b: ["a", "d"], c: ["b"], d: ["c"], e: ["d"] })), [["b", "c", "d"]]);
   assert.deepEqual(cyclesOf(graph({ a: ["b", "c"], b: ["a"], c: ["a"], d: [] })), [["a", "b", "c"]]);

@@ -43,7 +43,7 @@ class Guest implements HostedBolt {
   declareOutputFields(): void {}
 }
 
-test("what a component needs around it is there once, and reaches every bolt from all that it reads", () => {
+test("a component's required helper spout is added once, and its stream reaches every bolt along all inputs", () => {
   const builder = new TopologyBuilder();
   builder.setSpout("a", new LineSpout());
   builder.setSpout("b", new LineSpout());
@@ -64,7 +64,7 @@ test("what a component needs around it is there once, and reaches every bolt fro
   assert.deepEqual(checked, ["a b first last plain"]);
 });
 
-test("a topology without such a component has nothing around it", () => {
+test("a topology gets no helper components if no component requires them", () => {
   const builder = new TopologyBuilder();
   builder.setSpout("a", new LineSpout());
   builder.setBolt("plain", () => new SinkBolt()).shuffleGrouping("a");

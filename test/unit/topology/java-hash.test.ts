@@ -60,7 +60,7 @@ test("each key lands on the task index that Storm gives it", () => {
   }
 });
 
-test("only the fields of the grouping count, in their order", () => {
+test("only the grouping's fields affect the task index, in their order", () => {
   for (const { key, indexes } of java.keys) {
     const values = fromWritten(key) as unknown[];
     const among = ["before", ...values, Symbol.iterator];

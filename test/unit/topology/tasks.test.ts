@@ -3,8 +3,8 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { partitionFixed, taskCount } from "../../../src/topology/index.ts";
 
-describe("taskCount", () => {
-  it("is what topology.tasks says, else the hint, capped by topology.max.task.parallelism", () => {
+describe("a component's number of tasks", () => {
+  it("is topology.tasks, else the parallelism hint, capped by topology.max.task.parallelism", () => {
     assert.equal(taskCount(3, {}), 3);
     assert.equal(taskCount(3, { "topology.tasks": null, "topology.max.task.parallelism": null }), 3);
     assert.equal(taskCount(3, { "topology.tasks": 8 }), 8);
@@ -13,7 +13,7 @@ describe("taskCount", () => {
   });
 });
 
-describe("partitionFixed", () => {
+describe("partitioning a list into a fixed number of parts", () => {
   it("keeps every item once, in order, in parts that differ by one at most, the larger first", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 60 }), fc.integer({ min: 1, max: 12 }), (items, parts) => {

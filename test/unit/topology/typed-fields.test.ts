@@ -23,7 +23,7 @@ function refused(code: string, build: (builder: TopologyBuilder) => void): void 
   assert.throws(() => builder.createTopology(), { code });
 }
 
-test("a field that the default stream does not have", () => {
+test("a field that the default stream lacks is rejected at compile time and at run time", () => {
   refused("SL-FIELD-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     const words = builder.setBolt("words", new SplitBolt()).shuffleGrouping(lines);
@@ -42,7 +42,7 @@ test("a field that the default stream does not have", () => {
   });
 });
 
-test("a field that a named stream does not have", () => {
+test("a field that a named stream lacks is rejected at compile time and at run time", () => {
   refused("SL-FIELD-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     // @ts-expect-error "line" is a field of the default stream
@@ -50,7 +50,7 @@ test("a field that a named stream does not have", () => {
   });
 });
 
-test("a stream that the source does not declare", () => {
+test("an undeclared stream is rejected at compile time and at run time", () => {
   refused("SL-STREAM-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     // @ts-expect-error "error" is not a stream of lines
@@ -63,7 +63,7 @@ test("a stream that the source does not declare", () => {
   });
 });
 
-test("a bolt where a spout belongs, and the other way round", () => {
+test("a bolt passed as a spout, or the reverse, is rejected at compile time and at run time", () => {
   refused("SL-COMPONENT-KIND", (builder) => {
     // @ts-expect-error a bolt is no spout
     builder.setSpout("lines", new SplitBolt());
@@ -74,7 +74,7 @@ test("a bolt where a spout belongs, and the other way round", () => {
   });
 });
 
-test("right names pass, and so do all names of a source that the compiler does not know", () => {
+test("valid field names compile, and those of an untyped source are checked only at run time", () => {
   const builder = new TopologyBuilder();
   const lines = builder.setSpout("lines", new LineSpout());
   const untyped = builder.setSpout("untyped", new UntypedSpout());
@@ -92,7 +92,7 @@ test("right names pass, and so do all names of a source that the compiler does n
   });
 });
 
-test("the streams of a class, as the compiler sees them", () => {
+test("the compiler infers the streams and fields of a component class", () => {
   const lineStreams: StreamsOf<LineSpout> = { default: "number", errors: "message", orders: "order" };
   // @ts-expect-error "line" is no field of errors
   const wrong: StreamsOf<LineSpout> = { default: "line", errors: "line", orders: "order" };

@@ -24,7 +24,7 @@ function declaring(declaration: (declarer: OutputFieldsDeclarer) => unknown): ()
   return built((builder) => builder.setSpout("spout", new DeclaringSpout(declaration)));
 }
 
-test("SL-NO-SPOUT", () => {
+test("a topology without a spout throws SL-NO-SPOUT", () => {
   const expected = {
     code: "SL-NO-SPOUT",
     what: "the topology has no spout",
@@ -41,7 +41,7 @@ test("SL-NO-SPOUT", () => {
   );
 });
 
-test("SL-NO-INPUT", () => {
+test("a bolt without inputs throws SL-NO-INPUT", () => {
   const action = built((builder) => {
     builder.setSpout("spout", new LineSpout());
     builder.setBolt("sink", new SinkBolt());
@@ -54,7 +54,7 @@ test("SL-NO-INPUT", () => {
   });
 });
 
-test("ticks may be a bolt's input, named or not", () => {
+test("ticks count as a bolt's input, by subscription or by conf", () => {
   built((builder) => {
     builder.setSpout("spout", new LineSpout());
     builder.setBolt("named", new SinkBolt()).shuffleGrouping("__system", "__tick");
@@ -74,7 +74,7 @@ test("ticks may be a bolt's input, named or not", () => {
   );
 });
 
-test("SL-COMPONENT-ID", () => {
+test("an empty or non-string component id throws SL-COMPONENT-ID", () => {
   for (const [id, shown] of [
     ["", '""'],
     [7, "7"],
@@ -93,7 +93,7 @@ test("SL-COMPONENT-ID", () => {
   }
 });
 
-test("SL-COMPONENT-DUPLICATE, over spouts and bolts", () => {
+test("a duplicate id, also between a spout and a bolt, throws SL-COMPONENT-DUPLICATE", () => {
   const action = built((builder) => {
     builder.setSpout("a", new LineSpout());
     builder.setSpout("b", new LineSpout());
@@ -107,7 +107,7 @@ test("SL-COMPONENT-DUPLICATE, over spouts and bolts", () => {
   });
 });
 
-test("SL-ID-RESERVED, for components and streams", () => {
+test("a component or stream id that begins with __ throws SL-ID-RESERVED", () => {
   const rest = {
     code: "SL-ID-RESERVED",
     why: "such ids belong to the system (__acker, __system, __tick …)",
@@ -124,7 +124,7 @@ test("SL-ID-RESERVED, for components and streams", () => {
   built((builder) => builder.setSpout("_spout", new LineSpout()))();
 });
 
-test("SL-COMPONENT-KIND", () => {
+test("the wrong kind of object in setSpout or setBolt throws SL-COMPONENT-KIND", () => {
   const why = "a spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt";
   for (const [spout, got] of [
     [new SplitBolt(), "a rich-bolt"],
@@ -145,7 +145,7 @@ test("SL-COMPONENT-KIND", () => {
   );
 });
 
-test("SL-COMPONENT-KIND: a class instead of an object of it", () => {
+test("a class instead of an instance throws SL-COMPONENT-KIND", () => {
   const action = built((builder) => builder.setSpout("a", LineSpout as unknown as () => LineSpout));
   assertRefused(action, {
     code: "SL-COMPONENT-KIND",
@@ -155,7 +155,7 @@ test("SL-COMPONENT-KIND: a class instead of an object of it", () => {
   });
 });
 
-test("SL-COMPONENT-UNKNOWN", () => {
+test("subscribing to an unknown component throws SL-COMPONENT-UNKNOWN", () => {
   const action = built((builder) => {
     builder.setSpout("spout", new LineSpout());
     builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spuot");
@@ -168,7 +168,7 @@ test("SL-COMPONENT-UNKNOWN", () => {
   });
 });
 
-test("SL-STREAM-UNKNOWN", () => {
+test("subscribing to an undeclared stream throws SL-STREAM-UNKNOWN", () => {
   const hint = "declare it in declareOutputFields, or correct the stream's id";
   const to = (source: SpoutComponent, streamId?: string) =>
     built((builder) => {
@@ -189,7 +189,7 @@ test("SL-STREAM-UNKNOWN", () => {
   });
 });
 
-test("a stream named like a member of every object is just another unknown stream", () => {
+test("a stream named like a member of Object.prototype is treated like any other stream", () => {
   for (const name of ["constructor", "toString", "__proto__"]) {
     const action = built((builder) => {
       builder.setSpout("spout", new LineSpout());
@@ -204,7 +204,7 @@ test("a stream named like a member of every object is just another unknown strea
   assert.doesNotThrow(declared);
 });
 
-test("SL-FIELD-UNKNOWN, by fields and by partial key", () => {
+test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNOWN", () => {
   for (const grouping of ["fieldsGrouping", "partialKeyGrouping"] as const) {
     const action = built((builder) => {
       builder.setSpout("spout", new LineSpout());
@@ -231,7 +231,7 @@ test("SL-FIELD-UNKNOWN, by fields and by partial key", () => {
   }
 });
 
-test("SL-STREAM-DECLARED", () => {
+test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", () => {
   const rest = {
     code: "SL-STREAM-DECLARED",
     why: "a stream is declared once, with distinct field names",
@@ -269,7 +269,7 @@ test("SL-STREAM-DECLARED", () => {
   }
 });
 
-test("SL-GROUPING-DIRECT, both ways", () => {
+test("a direct stream without a direct grouping, or the reverse, throws SL-GROUPING-DIRECT", () => {
   const why = "only emitDirect names its task, so a direct stream and a direct grouping need each other";
   assertRefused(
     built((builder) => {
@@ -297,7 +297,7 @@ test("SL-GROUPING-DIRECT, both ways", () => {
   );
 });
 
-test("SL-PARALLELISM, of executors and of tasks", () => {
+test("an invalid number of executors or tasks throws SL-PARALLELISM", () => {
   const rest = {
     code: "SL-PARALLELISM",
     why: `it must be a whole number from 1 to ${parallelismMax}`,
@@ -316,7 +316,7 @@ test("SL-PARALLELISM, of executors and of tasks", () => {
   built((builder) => builder.setSpout("spout", new LineSpout(), parallelismMax))();
 });
 
-test("SL-CONF-VALUE, in a component's conf", () => {
+test("an invalid value in a component's conf throws SL-CONF-VALUE", () => {
   const rest = { code: "SL-CONF-VALUE", hint: /^set it to / };
   for (const tasks of [0, Number.NaN, 2.5]) {
     assertRefused(
@@ -348,7 +348,7 @@ test("null leaves a conf key at its default", () => {
   assert.doesNotThrow(built((builder) => builder.setSpout("spout", new LineSpout()).addConfigurations(conf)));
 });
 
-test("an error of the author's own declareOutputFields stays as it is", () => {
+test("an error thrown by the user's declareOutputFields propagates unchanged", () => {
   const own = new Error("mine");
   const action = declaring(() => {
     throw own;
@@ -356,7 +356,7 @@ test("an error of the author's own declareOutputFields stays as it is", () => {
   assert.throws(action, own);
 });
 
-test("SL-TOPOLOGY-NAME", () => {
+test("an invalid topology name throws SL-TOPOLOGY-NAME", () => {
   for (const name of ["", " ", "a/b", "a.b", "a:b", "a\\b", "a+b", "a\nb", "<b>", "é".repeat(91), 7, undefined]) {
     assertRefused(() => validateTopologyName(name), {
       code: "SL-TOPOLOGY-NAME",
@@ -368,7 +368,7 @@ test("SL-TOPOLOGY-NAME", () => {
   for (const name of ["word-count", "词频 统计", "__x"]) validateTopologyName(name);
 });
 
-test("a spout that extends nothing but has the members is a spout", () => {
+test("a class that implements IRichSpout without a base class is accepted as a spout", () => {
   class Bare implements IRichSpout {
     readonly componentKind = "spout";
     declareOutputFields(): void {}

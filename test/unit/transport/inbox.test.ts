@@ -48,7 +48,7 @@ function frame(sequence: number, value: unknown, topology = 1): Uint8Array {
   return bytes;
 }
 
-test("after a quarter of a mebibyte the link pauses until the next turn", () => {
+test("after 256 KiB the inbox pauses the link until the next turn of the event loop", () => {
   const { inbox, calls, turn } = make();
   const value = "x".repeat(60 * 1024);
   for (let i = 0; i < 4; i++) inbox.receive(frame(i, value));
@@ -65,7 +65,7 @@ test("after a quarter of a mebibyte the link pauses until the next turn", () => 
   assert.deepEqual(calls, ["pause", "resume"], "a moderate flow is never paused");
 });
 
-test("refused frames are counted each, and reported at powers of two", () => {
+test("every rejected frame is counted, and reported when the count is a power of two", () => {
   const values: unknown[] = [];
   const { inbox, problems, counters } = make((value) => values.push(value));
   for (let i = 0; i < 6; i++) inbox.receive(Buffer.from("not a frame at all, but long enough"));
@@ -76,7 +76,7 @@ test("refused frames are counted each, and reported at powers of two", () => {
   assert.deepEqual(values, ["good"]);
 });
 
-test("what the worker's own code throws is not taken for a bad frame", () => {
+test("an error thrown by the worker's own code propagates, and is not reported as a bad frame", () => {
   const { inbox, problems } = make(() => {
     throw new TypeError("a bug");
   });

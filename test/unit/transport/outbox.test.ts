@@ -57,7 +57,7 @@ function make(options: { highMarkBytes?: number; lowMarkBytes?: number; frameTup
   return { outbox, told, broken, add };
 }
 
-test("an idle link gets its frame at the flush, a full frame goes without one", () => {
+test("a partial frame is sent on flush, and a full frame without a flush", () => {
   const { outbox, add } = make({ frameTuples: 3 });
   const link = new HandLink();
   outbox.attach(link, 0);
@@ -73,7 +73,7 @@ test("an idle link gets its frame at the flush, a full frame goes without one", 
   assert.deepEqual(second.counts, [3]);
 });
 
-test("what is flushed while the link is busy goes together, in order", async () => {
+test("tuples flushed while the link is busy are sent in one frame, in order", async () => {
   const { outbox, add } = make();
   const link = new HandLink();
   outbox.attach(link, 0);
@@ -95,7 +95,7 @@ test("what is flushed while the link is busy goes together, in order", async () 
   assert.deepEqual(values, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
 });
 
-test("frames are numbered by connection; greetings and statuses go first and take no number", async () => {
+test("tuple frames are numbered by connection; hello and status frames go first and use no number", async () => {
   const { outbox, add } = make({ frameTuples: 1 });
   const link = new HandLink();
   outbox.attach(link, 5);
@@ -116,7 +116,7 @@ test("frames are numbered by connection; greetings and statuses go first and tak
   ]);
 });
 
-test("another link takes over what waits, numbered anew; what was on its way by the first is given up", async () => {
+test("a new link takes over the queued frames, renumbered; the old link's frame in flight is dropped", async () => {
   const { outbox, add } = make({ frameTuples: 1 });
   const first = new HandLink();
   outbox.attach(first, 0);
@@ -134,7 +134,7 @@ test("another link takes over what waits, numbered anew; what was on its way by 
   assert.equal(outbox.waitingBytes, 0);
 });
 
-test("the marks are told once each, counting what the link holds", async () => {
+test("the high and low water marks are each reported once, counting the bytes in flight", async () => {
   const { outbox, told, add } = make({ highMarkBytes: 2_000, lowMarkBytes: 500, frameTuples: 10 });
   const link = new HandLink();
   outbox.attach(link, 0);
@@ -154,7 +154,7 @@ test("the marks are told once each, counting what the link holds", async () => {
   assert.deepEqual(told, [true, false]);
 });
 
-test("a link that fails is told once, and nothing is sent by it again", async () => {
+test("a failed link is reported once, and is not used again", async () => {
   const { outbox, broken, add } = make({ frameTuples: 1 });
   const link = new HandLink();
   outbox.attach(link, 0);
@@ -167,7 +167,7 @@ test("a link that fails is told once, and nothing is sent by it again", async ()
   assert.equal(link.frames.length, 1);
 });
 
-test("emptied waits for the last frame to have left", async () => {
+test("waiting for an empty outbox resolves only after the last frame is sent", async () => {
   const { outbox, add } = make();
   const link = new HandLink();
   outbox.attach(link, 0);

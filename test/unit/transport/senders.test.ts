@@ -17,7 +17,7 @@ function watch() {
   return { events, appeared, arrive };
 }
 
-test("frames in order are next, and a gap is lost frames", () => {
+test("frames in order are accepted, and a gap in the sequence is reported as lost frames", () => {
   const { events, arrive } = watch();
   assert.deepEqual(
     [arrive(9, 0, 0), arrive(9, 0, 1), arrive(9, 0, 5), arrive(9, 0, 6)],
@@ -34,13 +34,13 @@ test("a frame that was overtaken within its connection is late", () => {
   assert.deepEqual(events, []);
 });
 
-test("a receiver that comes in the middle misses nothing", () => {
+test("a receiver that joins in mid-stream reports no lost frames", () => {
   const { events, arrive } = watch();
   assert.deepEqual([arrive(9, 4, 1000), arrive(9, 4, 1001)], ["next", "next"]);
   assert.deepEqual(events, []);
 });
 
-test("statuses take no number, but show what is missing before them", () => {
+test("status frames use no sequence number, but reveal frames lost before them", () => {
   const { events, arrive } = watch();
   assert.deepEqual(
     [arrive(9, 0, 0, "hello"), arrive(9, 0, 0), arrive(9, 0, 1, "pressure"), arrive(9, 0, 1)],
@@ -52,7 +52,7 @@ test("statuses take no number, but show what is missing before them", () => {
   assert.equal(arrive(9, 0, 4), "next");
 });
 
-test("a new life begins anew, and what is left of the former goes on in its own order", () => {
+test("a restarted sender starts a new sequence, and frames of its old process keep their own", () => {
   const { events, appeared, arrive } = watch();
   arrive(9, 7, 500);
   assert.deepEqual(appeared, [3]);
@@ -63,27 +63,27 @@ test("a new life begins anew, and what is left of the former goes on in its own 
   assert.deepEqual(events, ["restarted 3"]);
 });
 
-test("a former life that is first heard of after its successor does not shut the successor out", () => {
+test("frames of a sender's old process that arrive after the new one's do not block the new one", () => {
   const { events, arrive } = watch();
   assert.deepEqual([arrive(4, 0, 0), arrive(9, 2, 0), arrive(4, 0, 1), arrive(4, 0, 2)], Array(4).fill("next"));
   assert.deepEqual(events, ["restarted 3"]);
 });
 
-test("a new life whose first frames are missing has lost them", () => {
+test("missing first frames of a restarted sender are reported as lost", () => {
   const { events, arrive } = watch();
   arrive(9, 0, 0);
   arrive(4, 0, 2);
   assert.deepEqual(events, ["restarted 3", "lost 3 2"]);
 });
 
-test("a new connection begins anew, and what is left of the former is late", () => {
+test("a new connection starts a new sequence, and frames of the old connection are late", () => {
   const { events, arrive } = watch();
   arrive(9, 1, 500);
   assert.deepEqual([arrive(9, 2, 0), arrive(9, 1, 501), arrive(9, 2, 1)], ["next", "late", "next"]);
   assert.deepEqual(events, []);
 });
 
-test("numbers go on past 32 bits", () => {
+test("sequence and connection numbers wrap around at 32 bits", () => {
   const { events, arrive } = watch();
   const last = 2 ** 32 - 1;
   assert.deepEqual([arrive(9, last, last - 1), arrive(9, last, last), arrive(9, last, 0)], ["next", "next", "next"]);

@@ -34,7 +34,7 @@ async function task() {
 }
 
 describe("a task that waits for a whole batch", () => {
-  it("leaves one message unanswered until it has finished", async () => {
+  it("leaves one tuple unacked until the batch is finished", async () => {
     const { hear, answers } = await task();
     await hear("$commit-bg0", 1, 0);
     await hear("$coord-bg0", 1, 0, 0);
@@ -43,7 +43,7 @@ describe("a task that waits for a whole batch", () => {
     assert.deepEqual(answers, ["acked $coord-bg0", "acked $commit-bg0", "acked $coord-bg0"]);
   });
 
-  it("fails a batch whose tuples were lost, and ignores earlier tries", async () => {
+  it("fails a batch whose tuples were lost, and ignores earlier attempts", async () => {
     const { hear, answers } = await task();
     await hear("$commit-bg0", 1, 1);
     await hear("$coord-bg0", 1, 1, 3);

@@ -20,8 +20,8 @@ const split = (tuple: TridentTuple, collector: { emit(values: readonly unknown[]
   for (const word of tuple.getString(0).split(" ")) collector.emit([word]);
 };
 
-describe("a Trident state", () => {
-  it("answers calls", async () => {
+describe("a Trident topology", () => {
+  it("serves DRPC queries of its state, also concurrent ones", async () => {
     const cluster = new VirtualCluster();
     const drpc = new LocalDRPC({ runtime: cluster.runtime });
     const topology = new TridentTopology();
@@ -53,7 +53,7 @@ describe("a Trident state", () => {
     await cluster.finish(running.kill(), "the end");
   });
 
-  it("tells who calls when a batch fails", async () => {
+  it("fails a DRPC request whose batch fails", async () => {
     const cluster = new VirtualCluster();
     const drpc = new LocalDRPC({ runtime: cluster.runtime });
     const topology = new TridentTopology();
@@ -65,14 +65,14 @@ describe("a Trident state", () => {
     await assert.rejects(cluster.finish(drpc.execute("fails", ""), "it fails"), { message: "Request failed" });
   });
 
-  it("is not written by calls", () => {
+  it("is rejected if a DRPC stream writes to a state", () => {
     const topology = new TridentTopology();
     const state = new MemoryMapStateFactory<number>("calls");
     topology.newDRPCStream("counted").persistentAggregate(state, ["args"], new Count(), ["count"]);
     assert.throws(() => topology.build(), withCode("SL-TRIDENT-GUARANTEE"));
   });
 
-  it("is not asked by a stream that was made from it", () => {
+  it("is rejected if a state is queried by a stream derived from it", () => {
     const topology = new TridentTopology();
     const words = topology.newStream<"word">("words", batches(["word"], [["a"]]));
     const state = new MemoryMapStateFactory<number>("counts");
@@ -83,7 +83,7 @@ describe("a Trident state", () => {
     assert.throws(() => topology.build(), withCode("SL-TRIDENT-CYCLE"));
   });
 
-  it("is not transactional when its spout may replay other tuples", () => {
+  it("is rejected if a transactional state is fed by a spout that may replay other tuples", () => {
     const topology = new TridentTopology();
     const state = new DatabaseMapStateFactory<number>("sqlite:/unused.db", "counts", "transactional");
     const lines = listSpout([["a"]], new ListRecord());
@@ -91,7 +91,7 @@ describe("a Trident state", () => {
     assert.throws(() => topology.build(), withCode("SL-TRIDENT-GUARANTEE"));
   });
 
-  it("needs one end of the stream, which is the answer", () => {
+  it("is rejected if a DRPC stream has more than one end", () => {
     const topology = new TridentTopology();
     const stream = topology.newDRPCStream("forked");
     stream.each(["args"], split, ["a"]);

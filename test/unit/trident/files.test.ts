@@ -22,7 +22,7 @@ describe("a FileBatchSpout", () => {
     );
   });
 
-  it("reads every line once and then ends, over several batches and tasks", async () => {
+  it("reads every line once across several batches and tasks, and then finishes", async () => {
     const cluster = new VirtualCluster();
     const { fs } = cluster.runtime;
     await cluster.finish(fs.makeDirectory("/logs"), "a folder");
@@ -42,7 +42,7 @@ describe("a FileBatchSpout", () => {
     assert.ok(lines.includes("one") && lines.includes("two") && lines.includes("line 29999"));
   });
 
-  it("brings a batch again of a file that was renamed, and waits for one that is gone", async () => {
+  it("replays a batch from a renamed file, and reports and waits for a missing one", async () => {
     const cluster = new VirtualCluster();
     const { fs } = cluster.runtime;
     await cluster.finish(fs.makeDirectory("/logs"), "a folder");
@@ -73,8 +73,8 @@ describe("a FileBatchSpout", () => {
   });
 });
 
-describe("an ordinary spout", () => {
-  it("is a source of batches, and learns that they have succeeded", async () => {
+describe("an ordinary spout in a Trident topology", () => {
+  it("supplies batches, and gets acks when they succeed", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const topology = new TridentTopology();

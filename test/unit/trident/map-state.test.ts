@@ -52,7 +52,7 @@ const valuesOf = ({ values }: Shelf) =>
   Object.fromEntries([...values].map(([key, value]) => [JSON.parse(key)[0], value]));
 
 describe("a transactional state", () => {
-  it("has a batch once that comes again as it was, also in another process", async () => {
+  it("applies a batch only once if it is replayed unchanged, also in another process", async () => {
     const { shelf, open } = stage("transactional");
     const state = await open();
     await add(state, 1, { a: 1, b: 2 });
@@ -61,14 +61,14 @@ describe("a transactional state", () => {
     assert.deepEqual(valuesOf(shelf), { a: 1, b: 2 });
   });
 
-  it("catches a spout that replays another batch under the same id", async () => {
+  it("rejects a different batch that is replayed under the same transaction id", async () => {
     const { open } = stage("transactional");
     const state = await open();
     await add(state, 1, { a: 1 });
     await assert.rejects(add(state, 1, { a: 2 }), withCode("SL-TRIDENT-REPLAY"));
   });
 
-  it("does not begin with other partitions in the middle of a commit, and does after it", async () => {
+  it("rejects a new number of partitions during a partial commit, and accepts it afterwards", async () => {
     const { open } = stage("transactional");
     await add(await open(0, 2), 1, { a: 1 });
     await assert.rejects(open(0, 3), withCode("SL-TRIDENT-PARTITIONS"));
@@ -78,7 +78,7 @@ describe("a transactional state", () => {
 });
 
 describe("an opaque state", () => {
-  it("takes back what a batch did, when it comes again with other tuples", async () => {
+  it("undoes a batch that is replayed with different tuples", async () => {
     const { shelf, open } = stage("opaque");
     const state = await open();
     await add(state, 1, { a: 1, b: 1 });
@@ -90,7 +90,7 @@ describe("an opaque state", () => {
     assert.deepEqual(valuesOf(shelf), { a: 1, b: 2, c: 5 });
   });
 
-  it("takes it back with other partitions as well", async () => {
+  it("undoes a replayed batch also after the number of partitions has changed", async () => {
     const { shelf, open } = stage("opaque");
     await add(await open(0, 2), 1, { a: 1 });
     await add(await open(1, 2), 1, { b: 1 });
@@ -99,7 +99,7 @@ describe("an opaque state", () => {
     assert.deepEqual(valuesOf(shelf), {});
   });
 
-  it("looks whether a write was done whose answer was lost", async () => {
+  it("does not apply a write twice when its response was lost", async () => {
     const { shelf, open } = stage("opaque");
     const state = await open();
     shelf.failsAfterWrite = true;
@@ -110,8 +110,8 @@ describe("an opaque state", () => {
   });
 });
 
-describe("every state that notes its transactions", () => {
-  it("never takes an older one", async () => {
+describe("a transactional or opaque state", () => {
+  it("rejects a transaction older than its last one", async () => {
     for (const guarantee of ["transactional", "opaque"] as const) {
       const { shelf, open } = stage(guarantee);
       const state = await open();

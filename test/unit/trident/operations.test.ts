@@ -24,7 +24,7 @@ class Times implements TridentFunction {
 }
 
 describe("operations within a partition", () => {
-  it("add fields, keep tuples, choose fields, replace tuples", async () => {
+  it("yield the expected tuples for each, filter, project, map and flatMap", async () => {
     const added = await outputOf((topology) => topology.newStream("n", numbers()).each(["b"], new Times(), ["d"]));
     assert.deepEqual(added, [
       [1, 2, 3, 0],
@@ -50,7 +50,7 @@ describe("operations within a partition", () => {
     assert.deepEqual(mapped.flat(), [10, 10, 30, 30, 40, 40]);
   });
 
-  it("wait at the end of the batch for functions that answer later", async () => {
+  it("wait for async functions before they finish the batch", async () => {
     const order: number[] = [];
     const seen = await outputOf((topology) =>
       topology
@@ -73,7 +73,7 @@ describe("operations within a partition", () => {
 });
 
 describe("aggregations", () => {
-  it("over each batch, also one without tuples, and over groups", async () => {
+  it("yield a result for each batch, also an empty one, and for each group", async () => {
     const words = () =>
       batches(
         ["word", "n"],
@@ -149,7 +149,7 @@ describe("aggregations", () => {
     ]);
   });
 
-  it("by a reducer, which needs all tuples in one place", async () => {
+  it("with a reducer yield one result for each batch, across all partitions", async () => {
     const longest = {
       init: () => "",
       reduce: (best: string, tuple: TridentTuple) =>
@@ -185,7 +185,7 @@ describe("several streams", () => {
       ],
     );
 
-  it("are merged", async () => {
+  it("are merged into one that has the tuples of all", async () => {
     const seen = await outputOf((topology) =>
       topology.merge(topology.newStream("l", left()), topology.newStream("r", right())),
     );
@@ -223,9 +223,9 @@ describe("several streams", () => {
   });
 });
 
-describe("mistakes are told at once", () => {
+describe("a mistake in a Trident topology", () => {
   const made = (make: Parameters<typeof outputOf>[0]) => () => outputOf(make);
-  it("names, and streams that do not fit", async () => {
+  it("is rejected: an unknown or duplicate field, an invalid stream name, or a mismatched merge", async () => {
     await assert.rejects(
       made((t) => t.newStream<string>("n", numbers()).project(["aa"])),
       withCode("SL-FIELD-UNKNOWN"),
@@ -244,7 +244,7 @@ describe("mistakes are told at once", () => {
     );
   });
 
-  it("an emit with too many values", async () => {
+  it("fails the run if a function emits too many values", async () => {
     await assert.rejects(
       made((t) => t.newStream<string>("n", numbers()).each(["a"], (_, { emit }) => emit([1, 2]), ["z"])),
       /SL-EMIT-VALUES|emitted/,

@@ -25,13 +25,13 @@ async function listGaps(lastTxid: number | null, txid: number): Promise<string[]
 }
 
 describe("a Trident state in a database", () => {
-  it("reports the batches that it lacks, when it is new or an older one", async () => {
+  it("reports missing transactions if it is empty or behind its stream", async () => {
     assert.deepEqual(await listGaps(null, 3), ['the state "counts" lacks the transactions 1 to 2 of its stream']);
     assert.deepEqual(await listGaps(2, 4), ['the state "counts" lacks the transactions 3 to 3 of its stream']);
     assert.deepEqual([await listGaps(null, 1), await listGaps(2, 2), await listGaps(2, 3)], [[], [], []]);
   });
 
-  it("reports nothing for tasks to which some batches bring no tuple", async () => {
+  it("reports no gap for tasks that get no tuples in some batches", async () => {
     const cluster = new VirtualCluster();
     const topology = new TridentTopology();
     topology

@@ -26,7 +26,7 @@ async function valuesOf<T>(
 }
 
 describe("windows of a Trident stream", () => {
-  it("have so many tuples, whatever their batches", async () => {
+  it("by count span batch boundaries", async () => {
     const sums = async (length: number, slide: number) => {
       const made = await outputOf((topology) =>
         topology.newStream<"n">("n", ten()).slidingWindow({ length, slide }, store(), ["n"], new Sum(), ["sum"]),
@@ -38,7 +38,7 @@ describe("windows of a Trident stream", () => {
     assert.deepEqual(await sums(2, 5), [9, 19]);
   });
 
-  it("have what came within a time", async () => {
+  it("by time aggregate the batches that arrive within their duration", async () => {
     // There is one batch in each second, and a window has two seconds. So each window has two batches.
     const conf = { "topology.trident.batch.emit.interval.millis": 1000 };
     const made = await outputOf(
@@ -57,7 +57,7 @@ describe("streams of plain values", () => {
   const words = (builder: StreamBuilder) =>
     builder.newStream<string>("lines", lines()).flatMap((line) => line.split(" "));
 
-  it("change, choose, reduce and count", async () => {
+  it("support map, filter, reduce and countByKey", async () => {
     assert.deepEqual(
       await valuesOf((b) =>
         words(b)
@@ -75,7 +75,7 @@ describe("streams of plain values", () => {
     assert.deepEqual(counted.map(String).sort(), ["a,2", "b,1", "b,2", "c,1"]);
   });
 
-  it("know what was before, and have windows", async () => {
+  it("keep state by key across batches, and support windows", async () => {
     const totals = await valuesOf<Values>((b) =>
       words(b)
         .keyBy((word) => word)
@@ -96,7 +96,7 @@ describe("streams of plain values", () => {
     ]);
   });
 
-  it("meet", async () => {
+  it("support a left outer join by key", async () => {
     const joined = await valuesOf<Values>((b) => {
       const numbers = b
         .newStream<readonly [string, number]>(

@@ -29,7 +29,7 @@ function screen(state: BoardState, columns: number, rows: number, language: "en"
   return lines.map(plainText);
 }
 
-describe("the board of a class", () => {
+describe("the class board", () => {
   it("fills a terminal of each size in each language", () => {
     const sizes = [
       [80, 24],
@@ -49,7 +49,7 @@ describe("the board of a class", () => {
     goldenText("class-screens.txt", `${all.join("\n")}\n`);
   });
 
-  it("keeps to a student while rows change places", () => {
+  it("keeps the same student selected when the rows are sorted", () => {
     const { state } = pressed("down", "down", "s");
     const chosen = (shown: BoardState) =>
       screen(shown, 120, 70)
@@ -58,7 +58,7 @@ describe("the board of a class", () => {
     assert.equal(chosen(state), chosen(pressed("down", "down").state));
   });
 
-  it("says what was written, lets go on from a step, and breaks what was chosen", () => {
+  it("sends the typed message, the step to unlock, or the chosen fault, and nothing on escape", () => {
     assert.deepEqual(pressed("b", "enter", "h", "i", "é", "backspace", "!", "enter").effects, [
       { kind: "say", note: { kind: "text", text: "hi!" } },
     ]);
@@ -69,7 +69,7 @@ describe("the board of a class", () => {
     assert.deepEqual(pressed("b", "enter", "q", "escape", "f", "escape").effects, []);
   });
 
-  it("removes a row only after a yes, and shows no names when it is told so", () => {
+  it("removes a row only after confirmation, and hides names on request", () => {
     assert.deepEqual(pressed("d", "n").effects, []);
     const [effect] = pressed("d", "y").effects;
     assert.equal(effect?.kind === "say" && effect.note.kind, "remove");

@@ -11,7 +11,7 @@ import { recordedModel } from "./recorded-model.ts";
 const say = boardSay("en");
 
 describe("the class view", () => {
-  it("shows the board, one student's way through the lab, and the board again", () => {
+  it("opens a student's lab progress from the board, and returns on escape", () => {
     const board = pressed(["8"]).state;
     assert.match(screen(recordedModel, board), /students at it/);
     const student = pressed(["enter"], board).state;
@@ -20,7 +20,7 @@ describe("the class view", () => {
     assert.match(screen(recordedModel, pressed(["escape"], student).state), /students at it/);
   });
 
-  it("shows a student who joined a class their own row, and tells how to get into one", () => {
+  it("shows a student only their own row, and a hint if there is no class", () => {
     const room = classOf(9);
     const [someone] = room.students;
     assert.ok(someone !== undefined);

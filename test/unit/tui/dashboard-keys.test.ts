@@ -10,8 +10,8 @@ import { recordedModel } from "./recorded-model.ts";
 
 const say = speaker(dashboardWords, "en");
 
-describe("keys", () => {
-  it("lead from a topology to its graph, to a component, and back", () => {
+describe("the dashboard's keys", () => {
+  it("navigate from a topology to its graph, to a component, and back", () => {
     const { state } = pressed(["2", "enter"]);
     assert.deepEqual([state.view, state.topology], ["graph", "word-count-1-1795642576"]);
     const into = pressed(["down", "down", "enter"], state).state;
@@ -20,7 +20,7 @@ describe("keys", () => {
     assert.equal(pressed(["escape", "escape", "escape"], into).state.view, "overview");
   });
 
-  it("lead through ZooKeeper's tree and into logs", () => {
+  it("navigate through ZooKeeper's tree and into logs", () => {
     assert.equal(pressed(["5", "enter"]).state.znode, "/storm");
     assert.equal(pressed(["5", "enter", "escape"]).state.znode, "/");
     const { state } = pressed(["6", "enter"]);
@@ -29,7 +29,7 @@ describe("keys", () => {
     assert.match(text, /▸ 2026-11-25 WARN three/, "the end is followed");
   });
 
-  it("kill only what was named, and say the words of the command line", () => {
+  it("run kill, deactivate and rebalance with the CLI's args, once the topology's name is typed", () => {
     assert.deepEqual(pressed(["2", "K", ...typed("word"), "enter"]).effects, []);
     const killed = pressed(["2", "K", ...typed("word-count"), "enter"]).effects;
     assert.deepEqual(killed, [{ kind: "run", words: ["kill", "word-count"] }]);
@@ -40,7 +40,7 @@ describe("keys", () => {
     assert.deepEqual(spread, [{ kind: "run", words }]);
   });
 
-  it("change nothing while it is read-only", () => {
+  it("run no modifying command in read-only mode", () => {
     for (const keys of [
       ["2", "K"],
       ["R", "2", "p"],
@@ -80,7 +80,7 @@ describe("keys", () => {
     assert.equal(pressed(["t", "t"]).state.theme, "plain");
   });
 
-  it("go from match to match, and show one among its neighbours when the filter goes", () => {
+  it("jump between matches, and keep the selected one in view when the filter is cleared", () => {
     const { state } = pressed(["6", "enter", "/", ..."t", "enter"]);
     assert.match(screen(recordedModel, state), /▸ .* WARN three/);
     assert.match(
@@ -92,7 +92,7 @@ describe("keys", () => {
     assert.match(screen(recordedModel, pressed(["N", "escape"], state).state), /INFO one\n▸ .* ERROR two/);
   });
 
-  it("zoom to the rows, and to what is below them", () => {
+  it("zoom in on the table or on the pane below it", () => {
     const rows = pressed(["+"]).state;
     assert.doesNotMatch(screen(recordedModel, rows), /slots used|21:36/);
     const below = pressed(["+"], rows).state;
@@ -101,7 +101,7 @@ describe("keys", () => {
     assert.equal(pressed(["escape"], below).state.zoom, "all");
   });
 
-  it("offer the view as a file, and a recording that is ended as it was begun", () => {
+  it("export the view as text or JSON, and start or stop a recording from the same menu", () => {
     assert.deepEqual(pressed(["x", "enter"]).effects, [{ kind: "export", format: "text" }]);
     assert.deepEqual(pressed(["x", "down", "enter"]).effects, [{ kind: "export", format: "json" }]);
     assert.deepEqual(pressed(["x", "down", "down", "enter"]).effects, [{ kind: "record" }]);
@@ -110,7 +110,7 @@ describe("keys", () => {
 });
 
 describe("the mouse", () => {
-  it("opens views, chooses a row and goes into it", () => {
+  it("opens views, selects a row, and opens it on a second click", () => {
     assert.equal(clicked("topologies").state.view, "topologies");
     const { state } = clicked("node3");
     assert.equal(state.rows.overview, 2);
@@ -119,7 +119,7 @@ describe("the mouse", () => {
     assert.deepEqual([chosen.view, clicked("✗ split", chosen).state.component], ["graph", "split"]);
   });
 
-  it("presses the keys that are written on the screen", () => {
+  it("triggers a key by a click on its label", () => {
     assert.deepEqual(clicked("quit").effects, [{ kind: "quit" }]);
     assert.equal(clicked("rebalance", pressed(["2"]).state).state.prompt?.kind, "command");
     assert.equal(clicked("next theme", pressed(["?"]).state).state.theme, "light");
@@ -127,14 +127,14 @@ describe("the mouse", () => {
     assert.deepEqual(clicked("fault heal", pressed(["f"]).state).state.prompt, { kind: "command", text: "fault heal" });
   });
 
-  it("leaves alone what is being typed, and gives way to the terminal's own selection", () => {
+  it("is ignored while a command is typed, and is switched off and on with M", () => {
     const typing = pressed([":", ...typed("list")]).state;
     assert.deepEqual(clicked("topologies", typing).state, typing);
     const { state } = pressed(["M"]);
     assert.deepEqual([state.isMouse, pressed(["M"], state).state.isMouse], [false, true]);
   });
 
-  it("scrolls by its wheel", () => {
+  it("scrolls with its wheel", () => {
     const model = { ...recordedModel, logLines: Array.from({ length: 90 }, (_, index) => `line ${index}`) };
     const log = pressed(["6", "enter"], first, model).state;
     assert.equal(pressed(["wheelup"], log, model).state.rows.logs, 86);
@@ -145,14 +145,14 @@ describe("the mouse", () => {
 describe("an exported view", () => {
   const many: ClusterModel = { ...recordedModel, logLines: Array.from({ length: 90 }, (_, index) => `line ${index}`) };
 
-  it("has every row, as wide as it is", () => {
+  it("as text has a header and every row, also those off screen", () => {
     const { state } = pressed(["6", "enter"], first, many);
     const text = viewText(many, state, say);
     assert.match(text, /^storm-lab › classroom › logs › node1 {3}2026-11-25T21:36:18\.000Z\n/);
     assert.equal(text.match(/^ {2}line \d+$/gm)?.length, 90);
   });
 
-  it("is data by the names of its columns", () => {
+  it("as JSON has rows keyed by column name", () => {
     const data = JSON.parse(viewData(recordedModel, pressed(["2"]).state, say)) as Record<string, unknown>;
     assert.deepEqual([data.view, data.cluster, data.at], ["topologies", "classroom", "2026-11-25T21:36:18.000Z"]);
     const [row] = data.rows as Record<string, string>[];

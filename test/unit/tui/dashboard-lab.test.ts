@@ -23,7 +23,7 @@ describe("the lab view", () => {
     assert.deepEqual(pressed(["enter"], state).effects, run("submit", "topology.ts"));
   });
 
-  it("shows what changes in the lab", () => {
+  it("shows changes of the lab's step, hints, evidence and prediction", () => {
     const changes: readonly (readonly [RegExp, Partial<LabUnderWay>])[] = [
       [/✓ ✓ ▸ · · · {3}step 3 of 6/, { steps: [true, true, false, false, false, false], step: 3 }],
       [/Count them again/, { stepTitle: "Count them again" }],
@@ -44,7 +44,7 @@ describe("the lab view", () => {
     }
   });
 
-  it("has a command for each key", () => {
+  it("maps its keys to lab commands", () => {
     assert.deepEqual(pressed(["h"], opened).effects, run("lab", "hint"));
     assert.deepEqual(pressed(["n"], opened).effects, run("lab", "next"));
     const asks = withStep({ choices: ["1", "2"] });
@@ -62,12 +62,12 @@ describe("the lab view", () => {
     assert.deepEqual(pressed(["down", "enter"], opened, model).effects, run("lab", "start", "2", "--manual"));
   });
 
-  it("tells in the other views that the step is done", () => {
+  it("gets a check mark on its tab when the step is done", () => {
     assert.match(screen(withStep({ isDone: true }), first), / 7✓lab/);
     assert.doesNotMatch(screen(recordedModel, first), / 7✓lab/);
   });
 
-  it("keeps words in quotes together, as labs write them", () => {
+  it("passes quoted text in a command as one argument", () => {
     const { effects } = pressed([":", ...typed('storm-lab fault kill "worker node2:6700"'), "enter"]);
     assert.deepEqual(effects, run("fault", "kill", "worker node2:6700"));
   });

@@ -11,8 +11,8 @@ import { recordedModel } from "./recorded-model.ts";
 
 const sizes = [smallest, { columns: 160, rows: 50 }];
 
-describe("the screen", () => {
-  it("is as it was in every view, at two sizes, in two languages, and fills the terminal exactly", () => {
+describe("the dashboard's screen", () => {
+  it("matches the golden file in every view, size and language, and fills the terminal exactly", () => {
     const all: string[] = [];
     for (const language of ["en", "zh"] as const)
       for (const size of sizes)
@@ -28,21 +28,21 @@ describe("the screen", () => {
     goldenText("dashboard-screens.txt", `${all.join("\n")}\n`);
   });
 
-  it("has every word whole at 80 columns, with fifty topologies and large numbers too", () => {
+  it("truncates no text at 80 columns, even with fifty topologies and large numbers", () => {
     const crowd = crowded();
     for (const language of ["en", "zh"] as const)
       for (const key of [...Object.keys(viewKeys), "?", "f", "x"])
         assert.doesNotMatch(screen(crowd, pressed([key]).state, smallest, language), /…/, `${language} ${key}`);
   });
 
-  it("shows first what needs a look, and says how many topologies there are besides", () => {
+  it("lists unhealthy topologies first, and counts those that do not fit", () => {
     const text = screen(crowded(), pressed(["1"]).state);
     assert.match(text, /topologies .*\n✗ topology-37 .*\n● topology-1 [\s\S]* 45 more/);
     const all = screen(crowded(), pressed(["1", "+", "+"]).state, { columns: 80, rows: 70 });
     assert.match(all, /topology-50 /);
   });
 
-  it("shows the chosen row whole, below itself", () => {
+  it("wraps the selected row instead of truncating it", () => {
     const words = "a line of a log that is longer than the screen is wide, with all of its words, to the very last one";
     const model = { ...recordedModel, logLines: [words, "short"] };
     const { state } = pressed(["6", "enter", "g"]);
@@ -50,7 +50,7 @@ describe("the screen", () => {
     assert.match(screen(model, pressed(["j"], state, model).state), / a line of a log .*…\n▸ short/);
   });
 
-  it("counts Chinese as two cells, and cuts it whole", () => {
+  it("counts a Chinese character as two cells, and never cuts one in half", () => {
     assert.deepEqual(
       [widthOf("汉a"), widthOf("e\u0301"), fit("汉字汉", 4), fit("ab", 4, "right")],
       [3, 1, "汉… ", "  ab"],
@@ -279,12 +279,12 @@ describe("each view", () => {
     }
   });
 
-  it("keeps still while it is frozen, and says so", () => {
+  it("keeps its old data while frozen, and shows that it is frozen", () => {
     const { state } = pressed(["2", " "]);
     assert.match(screen(listed(recordedModel, { status: "INACTIVE" }), state), /frozen[\s\S]*● ACTIVE/);
   });
 
-  it("says how to begin when there is nothing", () => {
+  it("shows how to submit a topology when there is none", () => {
     const empty = { ...recordedModel, topologies: [], topology: null, graph: null, component: null };
     for (const key of ["2", "3", "4"]) assert.match(screen(empty, pressed([key]).state), /:submit FILE starts one/);
   });

@@ -18,8 +18,8 @@ storm:
   topology.message.timeout.secs: 10
 `;
 
-describe("a cluster.yaml that is edited", () => {
-  it("begins with the answers that it has", async () => {
+describe("a cluster.yaml that is edited in the wizard", () => {
+  it("supplies the initial answers", async () => {
     const { start } = await draft(own);
     assert.deepEqual([start.name, start.supervisors, start.slots, start.zookeeper], ["blue", 3, 2, 3]);
   });
@@ -29,14 +29,14 @@ describe("a cluster.yaml that is edited", () => {
     assert.equal(fileOf(start), own);
   });
 
-  it("gets what is changed, and keeps comments and keys that are not asked for", async () => {
+  it("gets the changed values, and keeps its comments and other keys", async () => {
     const { fileOf, commandOf, start } = await draft(own);
     const answers = { ...start, slots: 5, drpc: 0, ending: "up" } as const;
     assert.equal(fileOf(answers), `${own.replace("slots: 2", "slots: 5")}drpc:\n  count: 0\n`);
     assert.equal(commandOf(answers).join(" "), "storm-lab init --edit --yes --file lab.yaml --slots 5 --drpc 0 --up");
   });
 
-  it("keeps as many supervisors as were answered where its hosts had decided", async () => {
+  it("keeps the number of supervisors that its hosts implied when the target changes", async () => {
     const { fileOf, start } = await draft("target: ssh\nhosts: [a, b, c, d]\n");
     assert.equal(start.supervisors, 3);
     assert.equal(fileOf(start), "target: ssh\nhosts: [a, b, c, d]\n");
@@ -44,7 +44,7 @@ describe("a cluster.yaml that is edited", () => {
     assert.equal((await parseClusterFile(fileOf(answers), "lab.yaml")).supervisors.count, 3);
   });
 
-  it("says after any answers what was answered", async () => {
+  it("parses back to the given answers, whatever they are, and keeps its comments", async () => {
     const { fileOf, specOf, start } = await draft(own);
     const answers: fc.Arbitrary<Answers> = fc.record({
       target: fc.constantFrom("processes", "containers"),
@@ -71,7 +71,7 @@ describe("a cluster.yaml that is edited", () => {
     );
   });
 
-  it("keeps Apache's servers as they are written, and changes them with the engine", async () => {
+  it("keeps the short form for Apache's ZooKeeper as written, and changes it with the engine", async () => {
     const short = "zookeeper: apache # as at work\npace: storm\n";
     const { fileOf, specOf, start } = await draft(short);
     assert.equal(fileOf({ ...start, pace: "classroom" }), short.replace("storm", "classroom"));
@@ -86,7 +86,7 @@ describe("a cluster.yaml that is edited", () => {
     assert.equal(await keepsTheRest(back), true);
   });
 
-  it("is refused where its values are tied together", async () => {
+  it("is refused if YAML anchors link its values", async () => {
     assert.equal(await keepsTheRest(await draft(own)), true);
     assert.equal(await keepsTheRest(await draft("")), true);
     assert.equal(await keepsTheRest(await draft("drpc: &one { count: 1 }\nui: *one\n")), false);

@@ -21,14 +21,14 @@ const surroundings = { freeBlock: 12_200, classicFault: null, programFault: null
 const overSsh = { target: "ssh", hosts: "node1,student@10.0.0.2:2222,node3" } as const;
 
 describe("the flow of the wizard", () => {
-  it("has seven questions for one machine, each with an answer that can be taken", () => {
+  it("has seven questions for one machine, each with a valid default", () => {
     let flow = begin();
     assert.equal(flow.asked.length, 7);
     while (currentQuestion(flow) !== null) flow = answer(flow, currentQuestion(flow)?.textOf(flow.answers) ?? "");
     assert.deepEqual(flow.answers, defaultAnswers);
   });
 
-  it("offers only choices that it takes itself", () => {
+  it("offers only choices that pass its own validation", () => {
     for (const question of questions)
       for (const { text } of question.choices(surroundings, defaultAnswers, say)) {
         const read = question.read(text, defaultAnswers, say);
@@ -37,7 +37,7 @@ describe("the flow of the wizard", () => {
       }
   });
 
-  it("stays where it is with what it cannot take, and says why", () => {
+  it("repeats the question after an invalid answer, with the reason", () => {
     const flow = answer(answer(begin(), "processes"), "No Name");
     assert.equal(flow.at, 1);
     assert.match(flow.fault ?? "", /1 to 32 of a-z/);
@@ -47,7 +47,7 @@ describe("the flow of the wizard", () => {
     assert.match(sizes.fault ?? "", /such as 3 1 2x4/);
   });
 
-  it("goes back with the answer that was given, and not before the first question", () => {
+  it("goes back with the previous answer filled in, but not past the first question", () => {
     const there = answer(answer(answer(begin(), "processes"), "mine"), "5 2 4x2");
     const back = replied(there, { kind: "back" }, say);
     assert.equal(currentQuestion(back)?.key, "sizes");
@@ -55,7 +55,7 @@ describe("the flow of the wizard", () => {
     assert.equal(replied(begin(), { kind: "back" }, say).at, 0);
   });
 
-  it("asks nothing that flags have answered, and lets no answer change it", () => {
+  it("skips questions that flags have answered, and lets no answer override a flag", () => {
     const flow = beginFlow(defaultAnswers, { name: "mine", supervisors: 7, drpc: 0, ui: 1 });
     assert.deepEqual(flow.asked, ["target", "sizes", "pace", "ports", "ending"]);
     const next = answer(answer(flow, "processes"), "1 1 1x2");
@@ -63,7 +63,7 @@ describe("the flow of the wizard", () => {
     assert.deepEqual(next.answers.slots, 2);
   });
 
-  it("asks for hosts where there are any, and makes the cluster as large as they are", () => {
+  it("asks for hosts if the target is ssh, validates them, and sizes the cluster to fit", () => {
     const flow = answer(answer(begin(), "ssh"), "node1, me@node2:2222 node3 node4");
     assert.deepEqual(flow.asked, ["target", "hosts", "home", "name", "sizes", "pace", "ports", "extras", "ending"]);
     const { zookeeper, supervisors } = flow.answers;
@@ -75,7 +75,7 @@ describe("the flow of the wizard", () => {
     assert.equal(answer(replied(flow, { kind: "back" }, say), "a,b,c,d").answers.supervisors, 3);
   });
 
-  it("takes from --hosts that they are reached over SSH, and how many nodes there are", async () => {
+  it("infers the ssh target and the number of nodes from --hosts", async () => {
     const file = await fileByFlags(["--hosts", overSsh.hosts, "--home", "/home/me"]);
     assert.match(
       file,
@@ -113,8 +113,8 @@ describe("the estimate of memory", () => {
   });
 });
 
-describe("freeName", () => {
-  it("numbers names that are taken", () => {
+describe("choosing an unused name", () => {
+  it("appends a number to a name that is taken", () => {
     assert.equal(freeName([], "a"), "a");
     assert.equal(freeName(["b"], "a"), "a");
     assert.equal(freeName(["a", "a-2"], "a"), "a-3");

@@ -5,8 +5,8 @@ import { describe, it } from "node:test";
 import type { Timers } from "../../../src/base/index.ts";
 import { Keys, type TerminalInput } from "../../../src/tui/wizard/keys.ts";
 
-describe("Keys", () => {
-  it("gives what is typed ahead to the question that it is meant for", () => {
+describe("the wizard's key reader", () => {
+  it("passes typed-ahead input to the question that it is meant for", () => {
     const desk = new Desk();
     desk.press("a\rb\r");
     assert.deepEqual(desk.ask(), ["a", "\r"]);
@@ -14,7 +14,7 @@ describe("Keys", () => {
     assert.deepEqual(desk.ask(), []);
   });
 
-  it("tells esc from an arrow, also when the arrow comes in two parts", () => {
+  it("distinguishes esc from an arrow key, also when the sequence arrives in two chunks", () => {
     const desk = new Desk();
     const seen = desk.ask();
     desk.press("\u001b");
@@ -27,7 +27,7 @@ describe("Keys", () => {
     assert.deepEqual(seen, ["\u001b[B"]);
   });
 
-  it("ends a prompt with ? and Ctrl-C, at once even behind what waits", () => {
+  it("ends a prompt on ? or Ctrl-C, and lets Ctrl-C overtake queued input", () => {
     const desk = new Desk();
     const seen = desk.ask();
     desk.press("a?");
@@ -37,7 +37,7 @@ describe("Keys", () => {
     assert.deepEqual(desk.ends, ["help", "interrupted"]);
   });
 
-  it("puts the terminal right when it is closed", () => {
+  it("leaves raw mode and removes its listener when it is closed", () => {
     const desk = new Desk();
     assert.equal(desk.raw, true);
     desk.keys.close();

@@ -12,7 +12,7 @@ const say = wizardSay("en", false);
 const large = { ...defaultAnswers, zookeeper: 5, supervisors: 30, name: "x".repeat(32), ending: "up" } as const;
 
 describe("the pane of the wizard", () => {
-  it("fits its width in both languages, and marks what the question decides", () => {
+  it("fits its width in both languages, and highlights the lines that the question sets", () => {
     for (const language of ["en", "zh"] as const)
       for (const { text } of paneLines(newDraft, large, null, wizardSay(language, false), 38))
         assert.ok(widthOf(text) <= 38, text);
@@ -23,7 +23,7 @@ describe("the pane of the wizard", () => {
     );
   });
 
-  it("tells a narrow terminal what an answer has changed", () => {
+  it("shows only the question's own settings on a narrow terminal", () => {
     assert.deepEqual(changeLines(newDraft, { ...defaultAnswers, slots: 2 }, questionOf("sizes"), say, 80), [
       "zookeeper: {servers: 3, engine: storm-lab}   nimbus: {count: 1}   supervisors:",
       "{count: 2, slots: 2}",
@@ -32,7 +32,7 @@ describe("the pane of the wizard", () => {
     assert.equal(changeLines(newDraft, defaultAnswers, questionOf("name"), say, 78)[0], "name: classroom");
   });
 
-  it("shows the plan node by node, and leaves room for the question", () => {
+  it("shows the plan node by node, in at most ten lines", () => {
     assert.deepEqual(planLines(defaultAnswers, say), [
       "node   runs",
       "node1  zookeeper1, nimbus1, drpc1, ui1",

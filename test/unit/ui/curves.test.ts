@@ -40,7 +40,7 @@ function curvesOf(...looks: (ExecutorSummary[] | null)[]) {
 }
 
 describe("the curves of a topology", () => {
-  it("show what happened between two heartbeats, and the capacity of the busiest executor", () => {
+  it("show the rate and latency between two heartbeats, and the capacity of the busiest executor", () => {
     const { tuplesPerSecond, latencyMs, capacity } = curvesOf(
       [bolt(1, 4, 400, 1), bolt(2, 4, 400, 1)],
       [bolt(1, 8, 800, 4), bolt(2, 8, 800, 1)],
@@ -48,7 +48,7 @@ describe("the curves of a topology", () => {
     assert.deepEqual([tuplesPerSecond, latencyMs, capacity].flat(), [200, 200, 1, 4, 0.1, 0.7]);
   });
 
-  it("fall to 0 while a worker is dead, and make no jump when it counts from 0 again", () => {
+  it("fall to 0 while a worker is dead, and do not jump when its counters restart", () => {
     const dead = [bolt(1, 104, 10_400, 1)];
     const curves = curvesOf([bolt(1, 100, 10_000, 1)], dead, dead, [bolt(1, 2, 100, 1)]);
     assert.deepEqual(curves.tuplesPerSecond, [100, 100, 0, 50]);
@@ -60,7 +60,7 @@ describe("the curves of a topology", () => {
     assert.deepEqual(curvesOf(...looks).tuplesPerSecond, [...Array<number>(12).fill(10), 0]);
   });
 
-  it("have a gap while nimbus is away", () => {
+  it("have a gap while nimbus is unreachable", () => {
     assert.deepEqual(curvesOf(null, [bolt(1, 4, 40, 1)], null, [bolt(1, 14, 240, 1)]).tuplesPerSecond, [
       null,
       10,

@@ -28,12 +28,12 @@ const running = (parts?: Partial<PicturedTopology>) => picture({ topologies: new
 const beats = (startedSecs: number, uptimeSecs = 9) =>
   new Map([["node1:6700", { ...one, executors: 3, startedSecs, uptimeSecs }]]);
 
-describe("what happened between two pictures of a cluster", () => {
-  it("is nothing between equal ones", () => {
+describe("the events between two cluster snapshots", () => {
+  it("are none if the snapshots are equal", () => {
     assert.deepEqual(differences(running(), running()), []);
   });
 
-  it("is who came, who went and who leads", () => {
+  it("report joined and lost nimbuses and supervisors, and leader changes", () => {
     const nimbus = (name: string) => ({ host: name, port: 6627 });
     const before = picture({
       nimbuses: new Map([["n1:6627", nimbus("n1")]]),
@@ -55,7 +55,7 @@ describe("what happened between two pictures of a cluster", () => {
     ]);
   });
 
-  it("is a topology's life: submitted, scheduled, moved, killed, removed", () => {
+  it("report a topology being submitted, scheduled, moved, killed and removed", () => {
     const id = "wc-1-1";
     assert.deepEqual(differences(picture(), running({ beating: beats(100) })), [
       { event: "topology-submitted", id, name: "wc", status: "ACTIVE", workers: 2 },
@@ -81,7 +81,7 @@ describe("what happened between two pictures of a cluster", () => {
     ]);
   });
 
-  it("tells a worker that was replaced from one that goes on", () => {
+  it("distinguish a replaced worker from one that keeps running", () => {
     const [before, same, another] = [100, 101, 103].map((secs) => running({ beating: beats(secs) }));
     assert.ok(before !== undefined && same !== undefined && another !== undefined);
     assert.deepEqual(differences(before, same), []);
@@ -91,7 +91,7 @@ describe("what happened between two pictures of a cluster", () => {
     ]);
   });
 
-  it("is an error of a component, each once", () => {
+  it("report each error of a component once", () => {
     const failing = (timeSecs: number) =>
       running({ errors: new Map([["split", { error: "no", timeSecs, place: one }]]) });
     const error = { event: "error", id: "wc-1-1", component: "split", error: "no", place: one };
@@ -102,7 +102,7 @@ describe("what happened between two pictures of a cluster", () => {
 });
 
 describe("an event log", () => {
-  it("numbers what it is told, tells listeners, and knows what came after a number", () => {
+  it("numbers its events, notifies listeners, and returns the retained events after a number", () => {
     const log = new EventLog({ nowMs: () => 7, monotonicMs: () => 0 }, 3);
     const heard: number[] = [];
     const stop = log.listen(({ seq }) => heard.push(seq));

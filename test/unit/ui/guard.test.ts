@@ -10,13 +10,13 @@ function status(settings: GuardSettings, method: string, headers: Record<string,
   return refusal(httpRequest(method, headers), settings)?.status ?? null;
 }
 
-it("the ui daemon changes nothing where actions are off", () => {
+it("the ui daemon rejects POST with 403 when actions are disabled", () => {
   assert.equal(status(closed, "POST", {}), null);
   assert.equal(status({ ...closed, actionsEnabled: false }, "POST", {}), 403);
   assert.equal(status({ ...closed, actionsEnabled: false }, "GET", {}), null);
 });
 
-it("the ui daemon asks for a token when others can reach it", () => {
+it("the ui daemon requires a token for POST when other machines can reach it", () => {
   const open = { ...closed, isOpen: true };
   assert.equal(status(open, "GET", {}), null);
   assert.equal(status(open, "POST", { authorization: "Bearer " }), 403, "none is set");

@@ -8,8 +8,8 @@ import { LSWorkerHeartbeat } from "../../../src/wire/thrift/index.ts";
 
 const local = "/storm-local";
 
-describe("the workers that live", () => {
-  it("are those that run, beat, or are being launched", async () => {
+describe("a node's live workers", () => {
+  it("are those that have a running process or a recent heartbeat, or are being launched", async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { runtime } = world.start({ host: "node1" });
     const worker = world.start({ host: "node1" });

@@ -26,7 +26,7 @@ const dump = [
   "",
 ].join("\n");
 
-it("a session has its client, its time-out and the nodes that go with it; who asks a word has none", () => {
+it("a session is listed with its client, timeout and ephemeral znodes; four-letter-word clients are not", () => {
   const ephemerals = new Map(ephemeralsOf(dump));
   assert.deepEqual([...ephemerals.keys()], ["0x1a284010dc30001"]);
   const paths = ["/storm/nimbuses/127.0.0.1:6627", "/storm/leader-lock/latch-0000000000"];

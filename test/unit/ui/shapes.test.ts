@@ -8,7 +8,7 @@ import { findSchemaError, integer, toJsonSchema } from "../../../src/client/ui-a
 import { decimals, genericText, uptimeText, windowText } from "../../../src/ui/rest/pretty.ts";
 import { pathParams } from "../../../src/ui/rest/route.ts";
 
-describe("a shape", () => {
+describe("a JSON validator", () => {
   const shape = z.strictObject({
     name: z.string(),
     size: integer.optional(),
@@ -16,7 +16,7 @@ describe("a shape", () => {
     more: z.record(z.string(), z.number().nullable()),
   });
 
-  it("names the place and what must be there", () => {
+  it("reports the path of an invalid value and what is expected there", () => {
     const fault = (value: unknown) => findSchemaError(shape, value, "it");
     assert.equal(fault({ name: "x", tags: ["a"], more: { k: null, l: 1.5 } }), null);
     assert.equal(fault({ name: "x", size: 2, tags: [], more: {} }), null);
@@ -31,7 +31,7 @@ describe("a shape", () => {
     assert.equal(findSchemaError(z.union([z.number(), z.enum(["N/A"])]), "n/a", "it"), 'it must be "N/A"');
   });
 
-  it("is a JSON Schema too", () => {
+  it("yields the equivalent JSON Schema", () => {
     assert.deepEqual(toJsonSchema(shape), {
       type: "object",
       properties: {
@@ -46,8 +46,8 @@ describe("a shape", () => {
   });
 });
 
-describe("a path", () => {
-  it("is found by its words, its parts are never empty", () => {
+describe("a route pattern", () => {
+  it("extracts parameters, and does not match empty or extra segments", () => {
     assert.deepEqual(pathParams("topology/{id}/kill/{wait}", ["topology", "a/b", "kill", "0"]), {
       id: "a/b",
       wait: "0",
@@ -57,8 +57,8 @@ describe("a path", () => {
   });
 });
 
-describe("Storm's words for numbers", () => {
-  it("are those of its UI", () => {
+describe("formatted durations, numbers and resources", () => {
+  it("match those of Storm's UI", () => {
     const texts = [0, 5, 60, 3600, 93_784, 86_400].map(uptimeText);
     assert.deepEqual(texts, ["", "5s", "1m 0s", "1h 0m 0s", "1d 2h 3m 4s", "1d 0h 0m 0s"]);
     assert.deepEqual([windowText("600"), windowText(":all-time")], ["10m 0s", "All time"]);

@@ -45,7 +45,7 @@ const workers = (...more: TupleStep[]) => [
   { worker: "n2:6701", steps: boltSide },
 ];
 
-it("a tree is put together from what all workers saw, in the order of the emits", () => {
+it("a tuple tree is assembled from the traces of all workers, in emit order", () => {
   const [tree] = treesOf(workers());
   assert.deepEqual(
     [tree?.root, tree?.messageId, tree?.worker, tree?.startMs, tree?.end, tree?.endMs],
@@ -61,14 +61,14 @@ it("a tree is put together from what all workers saw, in the order of the emits"
   );
 });
 
-it("tells how it ended, and which tuple was failed", () => {
+it("a tuple tree records its outcome, and which tuple failed", () => {
   const [tree] = treesOf(workers(end("failed", "a", 101), ofRoot("given-up", 102)));
   assert.deepEqual([tree?.end, tree?.endMs], ["given-up", 102]);
   assert.equal(tree?.tuples.find(({ id }) => id === "a")?.settled, "failed");
   assert.equal(treesOf(workers(ofRoot("completed", 103)))[0]?.end, "completed");
 });
 
-it("newest come first, and a tree without its beginning is none", () => {
+it("tuple trees are listed newest first, and one without its root is omitted", () => {
   const later = { worker: "n1:6700", steps: [ofRoot("rooted", 200, "bb"), end("acked", "x", 201)] };
   assert.deepEqual(
     treesOf([...workers(), later]).map((tree) => tree.root),

@@ -59,7 +59,7 @@ const goldenRows: Row[] = [
   [-1, 4, 0, 0, -(2 ** 31), 0, 1, [7, 0, 0, 5], ["\u8b57"]],
 ];
 
-test("a frame has the bytes that the layout says", () => {
+test("a frame's bytes match the specified layout", () => {
   const bytes = Buffer.from(golden.replaceAll(" ", ""), "hex");
   const frame = frameOf(goldenRows);
   stampFrame(frame, 2, 5);
@@ -68,12 +68,12 @@ test("a frame has the bytes that the layout says", () => {
   assert.deepEqual(readHeader(bytes), { ...identity, kind: "tuples", connection: 2, sequence: 5, count: 3 });
 });
 
-test("a tuple may hang from more tuples than 16 bits count, as all of a large window", () => {
+test("a tuple may have more than 65535 anchors, as from a large window", () => {
   const more = Array.from({ length: 4 * 70_000 }, (_, index) => index);
   assert.deepEqual(rowsOf(frameOf([[1, 1, 1, 1, 1, 1, 1, more, ["sum"]]])), [[1, 1, 1, 1, 1, 1, 1, more, ["sum"]]]);
 });
 
-test("tuples come in order with their ids, whatever mixture a frame holds", () => {
+test("tuples round-trip in order with their ids, whatever mixture a frame holds", () => {
   const int = fc.integer();
   const row: fc.Arbitrary<Row> = fc.tuple(
     int,
@@ -93,14 +93,14 @@ test("tuples come in order with their ids, whatever mixture a frame holds", () =
   );
 });
 
-test("a frame may lie anywhere in a larger buffer", () => {
+test("a frame can be read at any offset of a larger buffer", () => {
   const frame = frameOf(goldenRows);
   const larger = new Uint8Array(frame.length + 10);
   larger.set(frame, 3);
   assert.deepEqual(rowsOf(larger.subarray(3, 3 + frame.length)), goldenRows);
 });
 
-test("an untracked tuple costs no room for ids, and a repeated route none for the route", () => {
+test("an untracked tuple uses no bytes for ids, and a repeated route none for the route", () => {
   const first: Row = [8, 4, 1, 0, 0, 0, 0, null, [1]];
   const tracked: Row = [8, 4, 1, 1, 2, 3, 4, null, [1]];
   const one = frameOf([first]).length;
@@ -108,7 +108,7 @@ test("an untracked tuple costs no room for ids, and a repeated route none for th
   assert.equal(frameOf([first, tracked]).length - one, 22);
 });
 
-test("statuses and greetings keep what they say", () => {
+test("pressure and hello frames round-trip", () => {
   for (const tasks of [[], [5], [1, -1, 2 ** 31 - 1]])
     assert.deepEqual(readPressure(pressureFrame(identity, tasks)), tasks);
   const hello = helloFrame(identity);
@@ -153,13 +153,13 @@ const rich: Row = [
   ],
 ];
 
-test("a frame that is cut anywhere is refused", () => {
+test("a frame that is truncated anywhere, or has trailing bytes, is rejected", () => {
   const frame = frameOf([rich, [1, 2, 3, 0, 0, 0, 0, null, ["end"]]]);
   for (let length = 0; length < frame.length; length++) assert.equal(receive(frame.subarray(0, length)), "refused");
   assert.equal(receive(Buffer.concat([frame, Buffer.from([0])])), "refused", "bytes after the end");
 });
 
-test("any bytes, and any damage to a good frame, are read or refused", () => {
+test("random bytes and damaged frames either decode or throw SL-TUPLE-FRAME", () => {
   const frame = frameOf([rich, rich]);
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(frame.length - 1), fc.nat(255)), { minLength: 1, maxLength: 6 }), (damage) => {
@@ -179,7 +179,7 @@ test("any bytes, and any damage to a good frame, are read or refused", () => {
   );
 });
 
-test("a length that claims gigabytes costs nothing", () => {
+test("a length field that claims gigabytes is rejected without allocating memory", () => {
   for (const value of [
     "c6 ffffffff",
     "c7 ffffffff",
@@ -197,7 +197,7 @@ test("a length that claims gigabytes costs nothing", () => {
   }
 });
 
-test("containers nested without end are refused, not followed", () => {
+test("containers nested more than 64 deep are rejected", () => {
   assert.throws(() => rowsOf(frameWithValue("cc01000000".repeat(100_000))), /nested more than 64 deep/);
   assert.throws(() => rowsOf(frameWithValue("d000".repeat(100_000))), /a value that is no string/);
 });
@@ -205,12 +205,12 @@ test("containers nested without end are refused, not followed", () => {
 const long = "a sentence that is too long for a word";
 const rowWith = (...values: unknown[]): Row => [1, 1, 0, 0, 0, 0, 0, null, values];
 
-test("a long string travels once in a frame, and then as its number", () => {
+test("a repeated long string is sent once in a frame, and then as a reference", () => {
   assert.deepEqual(rowsOf(frameWithValue("cc 02000000 d0 07 83 666f78 d1 07")), [rowWith(["fox", "fox"])]);
   assert.equal(frameOf([rowWith(long), rowWith(long)]).length - frameOf([rowWith(long)]).length, 5 + 2);
 });
 
-test("strings that do not repeat soon travel without numbers", () => {
+test("strings that do not repeat are sent without reference numbers", () => {
   const rows = Array.from({ length: 100 }, (_, index) => rowWith(`${long}${100 + index}`));
   assert.equal(frameOf(rows).length - frameOf(rows.slice(1)).length, 5 + 1 + long.length + 3);
 });
@@ -236,14 +236,14 @@ test("each frame can be read without the others, also after a refused tuple", ()
   );
 });
 
-test("a frame cannot name the string of another frame", () => {
+test("a frame cannot refer to a string of another frame", () => {
   const reader = new FrameReader();
   const read = (value: string) => reader.read(frameWithValue(value), { tuple: () => {} });
   assert.throws(() => read("d0 07 83 666f78 00"), /goes on after/);
   assert.throws(() => read("d1 07"), /no string with the number 7/);
 });
 
-test("an object from elsewhere cannot change a prototype", () => {
+test("a received object with a __proto__ key cannot change a prototype", () => {
   const evil: unknown = JSON.parse('{"__proto__": {"polluted": true}}');
   const [row] = rowsOf(frameOf([[1, 2, 3, 0, 0, 0, 0, null, [evil]]]));
   const received = row?.[8][0];
@@ -253,7 +253,7 @@ test("an object from elsewhere cannot change a prototype", () => {
   assert.equal("polluted" in {}, false);
 });
 
-test("what a sink throws passes through as it is", () => {
+test("an error thrown by the tuple sink propagates unchanged", () => {
   const mine = new Error("mine");
   assert.throws(
     () =>

@@ -64,7 +64,7 @@ const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   ),
 }));
 
-test("any plain value comes back deeply and strictly equal", () => {
+test("any plain value round-trips, deeply and strictly equal", () => {
   fc.assert(
     fc.property(fc.array(value, { maxLength: 6 }), (values) => {
       assert.deepStrictEqual(roundTrip(values), values);
@@ -73,27 +73,27 @@ test("any plain value comes back deeply and strictly equal", () => {
   );
 });
 
-test("the numbers that equality confuses keep their identity", () => {
+test("-0, NaN, infinities and extreme numbers round-trip exactly", () => {
   for (const number of [0, -0, NaN, Infinity, -Infinity, 2 ** 53, Number.MIN_VALUE]) {
     const [back] = roundTrip([number]);
     assert.ok(Object.is(back, number), `${number} came back as ${String(back)}`);
   }
 });
 
-test("a string of a million characters comes back, in each width", () => {
+test("a string of a million characters round-trips, in each character width", () => {
   for (const unit of ["a", "é", "字"]) {
     const long = unit.repeat(1_000_000);
     assert.ok(roundTrip([long, 1, long])[2] === long);
   }
 });
 
-test("a Buffer comes back as the plain bytes that it holds", () => {
+test("a Buffer is received as a Uint8Array with the same bytes", () => {
   const [back] = roundTrip([Buffer.from("abc")]);
   assert.ok(back instanceof Uint8Array);
   assert.deepEqual([...back], [97, 98, 99]);
 });
 
-test("received bytes are the receiver's own", () => {
+test("received bytes are a copy that shares no memory with the sender or the frame", () => {
   const sent = Uint8Array.from({ length: 50 }, (_, i) => i);
   const [small, pad] = roundTrip([sent, "x".repeat(200)]);
   assert.ok(small instanceof Uint8Array && pad !== undefined);
@@ -102,7 +102,7 @@ test("received bytes are the receiver's own", () => {
   assert.equal(small.buffer.byteLength, 50, "a small array does not keep its frame alive");
 });
 
-test("what cannot travel is refused, naming its kind and its place", () => {
+test("a value that cannot be serialized is rejected, with its type and path", () => {
   class Point {
     x = 1;
   }

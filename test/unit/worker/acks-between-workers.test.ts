@@ -102,13 +102,13 @@ function spied(transport: Transport, sent: (stream: number, values: readonly unk
 }
 
 describe("acks between workers", () => {
-  it("go to the spout's own worker when it has an acker: inits and completions stay at home", async () => {
+  it("go to the acker in the spout's own worker, so inits and completions stay local", async () => {
     const { acked, failed, crossed } = await run([0, 1]);
     assert.deepEqual([acked, failed], [30, 10]);
     assert.deepEqual(crossed, ["0 default", "1 __ack_ack", "1 __ack_fail"]);
   });
 
-  it("go to another worker when all ackers are there, and come back", async () => {
+  it("go to another worker if all ackers are there, and the results return to the spout", async () => {
     const { acked, failed, crossed } = await run([1, 1]);
     assert.deepEqual([acked, failed], [30, 10]);
     assert.deepEqual(crossed, [
@@ -121,7 +121,7 @@ describe("acks between workers", () => {
     ]);
   });
 
-  it("carry no values: what they say stands where other tuples have their ids", async () => {
+  it("carry no values: their data is in the tuple's id fields", async () => {
     const { rows } = await run([1]);
     for (const { stream, values } of rows) assert.equal(values.length, stream === "default" ? 1 : 0, stream);
   });

@@ -111,7 +111,7 @@ describe("the event logger (Storm, EventLoggerBolt)", () => {
     assert.ok(events.includes(`Sat Jan 31 12:00:00 UTC 2026,sentences,${task},m3,[bad\\nend]`), events.join("\n"));
   });
 
-  it("writes about the share that was asked for, and of the components that were asked for", async () => {
+  it("samples about the requested percentage, and only of the requested components", async () => {
     const { events } = await run(logged, (id) => (id === "split" ? 40 : 0));
     assertEvery(events, (line) => line.includes(",split,"));
     assert.ok(events.length > 8 && events.length < 26, `${events.length} of 40`);
@@ -130,8 +130,8 @@ describe("the event logger (Storm, EventLoggerBolt)", () => {
   });
 });
 
-describe("a tuple that is followed", () => {
-  it("has its whole tree told by both workers, from the spout to its end", async () => {
+describe("a traced tuple", () => {
+  it("has its whole tree recorded across both workers, from emit to completion", async () => {
     const { steps } = await run({ "topology.acker.executors": 1 }, (id) => (id === "sentences" ? 100 : 0));
     const root = steps[0]?.step.root as string;
     const tree = steps.filter(({ step }) => step.root === root);
@@ -162,14 +162,14 @@ describe("a tuple that is followed", () => {
     for (const { step } of steps) assert.deepEqual(parseTupleStep(JSON.stringify(step)), step);
   });
 
-  it("that fails is told to be failed and given up", async () => {
+  it("that fails is recorded as failed, and its tree as given up", async () => {
     const { steps } = await run({ "topology.acker.executors": 1 }, () => 100);
     const failed = steps.find(({ step }) => step.step === "failed")?.step.root;
     assert.ok(failed !== undefined, "a sentence with a bad word was followed");
     assert.ok(steps.some(({ step }) => step.step === "given-up" && step.root === failed));
   });
 
-  it("is at most every fifth of ten a second: the others leave no trace", async () => {
+  it("is at most one in five at ten tuples a second, and the others are not recorded", async () => {
     const { steps, settled } = await run({ "topology.acker.executors": 1 }, () => 100);
     const roots = new Set(steps.map(({ step }) => step.root));
     assert.ok(settled.length >= 20 && roots.size <= 1 + settled.length / 5, `${roots.size} of ${settled.length}`);
@@ -177,8 +177,8 @@ describe("a tuple that is followed", () => {
   });
 });
 
-describe("the lines of followed tuples", () => {
-  it("are read only when they are whole and of a known kind", () => {
+describe("the tracer's lines", () => {
+  it("are parsed only if they are complete and of a known kind", () => {
     const step = { step: "acked", root: "00", id: "01", timeMs: 1.5 };
     assert.deepEqual(parseTupleStep(JSON.stringify(step)), step);
     for (const line of [

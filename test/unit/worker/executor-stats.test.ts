@@ -78,24 +78,24 @@ describe("the statistics of executors", () => {
     assert.deepEqual(bolts?.process_ms_avg.get(":all-time"), [[input, 0]]);
   });
 
-  it("are a spout's for a spout", () => {
+  it("have spout statistics, and no bolt statistics, for a spout", () => {
     const { spout: spouts, bolt: bolts } = of(3).specific;
     assert.equal(bolts, undefined);
     assert.deepEqual(spouts?.acked.get(":all-time"), new Map([["default", 4]]));
     assert.deepEqual(spouts?.complete_ms_avg.get("600"), new Map([["default", 1.5]]), "it began within the window");
   });
 
-  it("are there for an acker too, without streams", () => {
+  it("exist for an acker too, without streams", () => {
     assert.deepEqual(of(4).specific.bolt?.executed.get(":all-time"), []);
     assert.deepEqual([...of(4).emitted.keys()], ["600", ":all-time"]);
   });
 
-  it("are what Storm's Thrift can carry", () => {
+  it("round-trip through Storm's Thrift struct", () => {
     for (const [, each] of stats) assert.deepEqual(ExecutorStats.decode(ExecutorStats.encode(each)), each);
   });
 });
 
-it("a mean time counts each tuple alike, however many of them were measured", () => {
+it("a mean latency weights each tuple equally, however many were sampled", () => {
   const times = new WeighedTimes();
   const after = (acked: number, count: number, totalUs: number) => {
     const task = spout(3, acked);

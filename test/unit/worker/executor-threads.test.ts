@@ -31,14 +31,14 @@ function infoOf(busy_percent: number, cores: number, ...rows: readonly Row[]): T
   return { id: "t-1", name: "t", uptime_secs: 1, status: "ACTIVE", errors: new Map(), executors };
 }
 
-test("lists each thread with the author's executors", () => {
+test("each worker thread is listed with its user executors, without system ones", () => {
   assert.deepEqual(threadsOf(infoOf(40, 2, ["b", 3, 3, 1, 1], ["__acker", 1, 1, 0, 0], ["b", 2, 2, 0, 1])), [
     { host: "h", port: 1, thread: 0, busyPercent: 40, executors: { b: 1 } },
     { host: "h", port: 1, thread: 1, busyPercent: 40, executors: { b: 1 } },
   ]);
 });
 
-test("names the bolt that one core holds back, and what helps", () => {
+test("a bolt that is limited by one core is reported, with the command that helps", () => {
   const rebalance = "storm-lab rebalance t -w 0";
   assert.deepEqual(heldBack(infoOf(99, 4, ["a", 1, 1, 0, 0.01], ["b", 2, 9, 0, 2])), [
     { component: "b", command: `${rebalance} -e b=4` },
@@ -49,7 +49,7 @@ test("names the bolt that one core holds back, and what helps", () => {
   assert.deepEqual(heldBack(infoOf(99, 4, ["b", 2, 2, 0, 2])), [{ component: "b", command: null }]);
 });
 
-test("says nothing while a thread has time, its bolts are light, or no core is free", () => {
+test("no bottleneck is reported if the thread has spare time, its bolts are light, or no core is free", () => {
   assert.deepEqual(heldBack(infoOf(60, 4, ["b", 2, 9, 0, 2])), []);
   assert.deepEqual(heldBack(infoOf(99, 4, ["b", 2, 9, 0, 0.01])), []);
   assert.deepEqual(heldBack(infoOf(99, 2, ["b", 2, 5, 0, 2], ["b", 6, 9, 1, 2])), []);

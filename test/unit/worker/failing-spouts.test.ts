@@ -19,7 +19,7 @@ function isNamed(stats: ExecutorStats | undefined): boolean {
 }
 
 describe("status", () => {
-  it("names a spout from four seconds after its tuples began to fail, until the next ack", () => {
+  it("flags a spout as failing from four seconds after its tuples began to fail, until the next ack", () => {
     const failing = new FailingSpouts();
     const readings = [
       [10, 0],
@@ -37,7 +37,7 @@ describe("status", () => {
     assert.deepEqual(named, [false, false, false, false, true, false, false, false]);
   });
 
-  it("names a Java spout that has failures and no ack in the last ten minutes", () => {
+  it("flags a Java spout that has failures and no ack in the last ten minutes", () => {
     assert.deepEqual([makeStats(0, 20), makeStats(20, 20), makeStats(0, 0)].map(isNamed), [true, false, false]);
   });
 });

@@ -20,21 +20,21 @@ function toldSecs(seen: (second: number) => readonly [blockedSecs: number, calls
 }
 
 describe("a hang", () => {
-  it("is told again and again, at last once a minute", () => {
+  it("is reported repeatedly, at intervals that grow to one minute", () => {
     assert.deepEqual(
       toldSecs((second) => [second, 1]),
       [20, 40, 80, 140, 200],
     );
   });
 
-  it("is not many slow calls in one step", () => {
+  it("is not reported for many slow calls in one step", () => {
     assert.deepEqual(
       toldSecs((second) => [second, Math.floor(second / 15)]),
       [],
     );
   });
 
-  it("is not one slow call in each step", () => {
+  it("is not reported for one slow call in each step", () => {
     assert.deepEqual(
       toldSecs((second) => [second % 15, 1]),
       [],

@@ -13,7 +13,7 @@ describe("a worker whose peers change", () => {
     [7, "fake://7"],
   ]);
 
-  it("sends to where the task is now, and forgets a worker without any", async () => {
+  it("sends to a task's new worker, and disconnects from a worker without tasks", async () => {
     const bench = new Bench();
     await bench.start();
     bench.receive("before");
@@ -36,7 +36,7 @@ describe("a worker whose peers change", () => {
     ["pressure", (bench: Bench) => bench.handlers.pressure(1, [3])],
     ["congestion", (bench: Bench) => bench.handlers.congestion(1, true)],
   ] as const) {
-    it(`goes on after the ${what} of a worker that has gone, also when it comes back`, async () => {
+    it(`resumes despite the ${what} of a removed worker, also when that worker is added again`, async () => {
       const bench = new Bench();
       await bench.start();
       press(bench);
@@ -57,7 +57,7 @@ describe("a worker whose peers change", () => {
     });
   }
 
-  it("waits for a task under pressure where it is now", async () => {
+  it("obeys backpressure from a task's new worker", async () => {
     const bench = new Bench();
     await bench.start();
     bench.worker.reassign(worker7, at7);
@@ -76,7 +76,7 @@ describe("a worker whose peers change", () => {
     assert.deepEqual(bench.endpoint.sent, []);
   });
 
-  it("knows which workers are there, and asks the others for a sign of life", async () => {
+  it("lists the peers that have not appeared yet, and sends hello only to them", async () => {
     const bench = new Bench();
     await bench.start();
     assert.deepEqual(bench.worker.askAbsent(), [1]);
@@ -86,7 +86,7 @@ describe("a worker whose peers change", () => {
     assert.deepEqual([bench.endpoint.greeted, bench.appeared], [[1], [1]]);
   });
 
-  it("drops what comes for a task of another worker or on a stream that nobody knows, and tells of it", async () => {
+  it("drops and reports tuples for another worker's task or on an unknown stream", async () => {
     const bench = new Bench();
     await bench.start();
     const arrive = (task: number, stream: number) =>

@@ -24,7 +24,7 @@ describe("the placement of a worker", () => {
   const own = { node: "n1", port: 6700 };
   const other = peerNumber({ node: "n2", port: 6701 });
 
-  it("tells its executors, and where everybody's tasks are", () => {
+  it("lists its executors, and the tasks and address of every worker", () => {
     const placement = placementOf(
       assignment([
         [5, 6, "n1", 6700],
@@ -51,7 +51,7 @@ describe("the placement of a worker", () => {
     assert.equal(placement.tasks.size, 1);
   });
 
-  it("numbers workers the same for everyone, whatever else is assigned", () => {
+  it("derives a worker's peer number from its node and port alone", () => {
     fc.assert(
       fc.property(fc.uuid(), fc.integer({ min: 1, max: 65_535 }), (node, port) => {
         const number = peerNumber({ node, port });
@@ -63,7 +63,7 @@ describe("the placement of a worker", () => {
     );
   });
 
-  it("is refused in words when two workers have the same number", () => {
+  it("throws SL-PEER-NUMBER when two workers have the same peer number", () => {
     // Finds two slots with the same hash by trying the ports of many nodes.
     const seen = new Map<number, [string, number]>();
     let pair: [[string, number], [string, number]] | null = null;
@@ -89,7 +89,7 @@ describe("the placement of a worker", () => {
     );
   });
 
-  it("tells whether executors are the same", () => {
+  it("compares executor lists by their task ranges", () => {
     assert.ok(sameExecutors([[1, 2]], [[1, 2]]));
     assert.ok(!sameExecutors([[1, 2]], [[1, 1]]));
     assert.ok(!sameExecutors([[1, 2]], []));

@@ -11,11 +11,11 @@ function merged(...values: Published[]): ResultValue | undefined {
 }
 
 describe("results of several tasks", () => {
-  it("that are numbers add", () => {
+  it("that are numbers are summed", () => {
     assert.equal(merged(1, 2, 3.5), 6.5);
   });
 
-  it("that are lists are joined in task order", () => {
+  it("that are lists are concatenated in task order", () => {
     assert.deepEqual(merged([1], [], [2, [3]]), [1, 2, [3]]);
   });
 
@@ -24,19 +24,19 @@ describe("results of several tasks", () => {
     assert.deepEqual(JSON.parse(JSON.stringify(value)), { a: { x: 3, y: [1, 2] }, b: 1 });
   });
 
-  it("that are anything else: the later counts", () => {
+  it("of any other or mixed types resolve to the last one", () => {
     assert.equal(merged("a", "b"), "b");
     assert.equal(merged(true, null), null);
     assert.equal(merged(1, "b"), "b");
     assert.deepEqual(merged([1], new Map([["a", 1]])), Object.assign(Object.create(null), { a: 1 }));
   });
 
-  it("that JSON cannot hold become what comes nearest", () => {
+  it("that JSON cannot represent become a number, a string or null", () => {
     const odd = [10n, 2n ** 70n, undefined, () => 1, Symbol("s"), [undefined]] as unknown as Published;
     assert.deepEqual(merged(odd), [10, "1180591620717411303424", null, null, null, [null]]);
   });
 
-  it("count words that are names of JavaScript's own like any other", () => {
+  it("may have keys that are built-in JavaScript property names", () => {
     const counts = () => new Map(awkward.map((word, index) => [word, index + 1]));
     const value = merged(counts(), counts()) as Record<string, number>;
     assert.deepEqual(
@@ -45,7 +45,7 @@ describe("results of several tasks", () => {
     );
   });
 
-  it("may be published under such names, too", () => {
+  it("may be published under built-in JavaScript property names", () => {
     const results = new Map<string, Published[]>(awkward.map((name) => [name, [1, 2]]));
     const report = mergeReports([workerReport(results, []), workerReport(results, [])], 1);
     assert.deepEqual(new Map(Object.entries(report.results)), new Map(awkward.map((name) => [name, 6])));
@@ -72,7 +72,7 @@ describe("results of several tasks", () => {
     );
   });
 
-  it("do not change what tasks go on counting", () => {
+  it("are merged without mutating the tasks' own values", () => {
     const live = new Map([["a", 1]]);
     const value = merged(live, live);
     assert.deepEqual({ ...(value as object) }, { a: 2 });

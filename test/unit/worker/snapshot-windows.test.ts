@@ -6,7 +6,7 @@ import { SnapshotWindows, windowsSecs } from "../../../src/worker/cluster/snapsh
 const buckets = 20;
 
 describe("the windows of statistics", () => {
-  it("reach back their length, and one bucket and one period at most", () => {
+  it("cover their length, plus at most one bucket and one period", () => {
     // Time passes in steps of at most the shortest bucket, and each step counts something.
     const steps = fc.array(fc.record({ ms: fc.integer({ min: 1, max: 30_000 }), counted: fc.nat(100) }), {
       minLength: 1,
@@ -36,7 +36,7 @@ describe("the windows of statistics", () => {
     );
   });
 
-  it("begin with the start", () => {
+  it("count from the start until their length has passed", () => {
     const windows = new SnapshotWindows<number>({ startMs: 1000, buckets });
     windows.note(1000 + 29_999, 7);
     windows.note(1000 + 599_999, 8);
@@ -48,7 +48,7 @@ describe("the windows of statistics", () => {
     assert.deepEqual([windows.before(10_800), windows.before(86_400)], [null, null]);
   });
 
-  it("forget what was before a long stop", () => {
+  it("exclude what was counted before a long pause", () => {
     const windows = new SnapshotWindows<number>({ startMs: 0, buckets });
     windows.note(1000, 5);
     windows.note(86_400_000 * 3, 6);
@@ -58,7 +58,7 @@ describe("the windows of statistics", () => {
     );
   });
 
-  it("want a note for each of the shortest buckets", () => {
+  it("need a snapshot every 30 seconds, the length of the shortest bucket", () => {
     assert.equal(new SnapshotWindows<number>({ startMs: 0, buckets }).periodMs, 30_000);
   });
 });

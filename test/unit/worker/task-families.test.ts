@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { taskFamilies } from "../../../src/worker/cluster/task-families.ts";
 
-it("counters whose names Prometheus does not allow stay apart, by a label with the name", () => {
+it("counters with names that are invalid in Prometheus stay distinct through a name label", () => {
   const counters = { 词数: 1, 行数: 2, "a-b": 3, a_b: 4 };
   const registered = [{ taskId: 1, componentId: "count", counters, gauges: {} }];
   const families = taskFamilies({ worker: {}, now: [], before: [], elapsedMs: 1, registered });

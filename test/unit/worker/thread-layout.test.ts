@@ -4,7 +4,7 @@ import { computes, dealToThreads } from "../../../src/worker/threads/layout.ts";
 
 const times = (count: number, ms: number): number[] => Array.from({ length: count }, () => ms);
 
-test("a bolt computes when its usual call is long, not when a few are", () => {
+test("a bolt counts as CPU-bound if its typical call is long, not if only a few are", () => {
   assert.equal(computes(times(20, 1)), true);
   assert.equal(computes(times(19, 1)), null);
   assert.equal(computes([200]), true);
@@ -14,7 +14,7 @@ test("a bolt computes when its usual call is long, not when a few are", () => {
   assert.equal(computes(times(3, 0.01)), null);
 });
 
-test("when time is up, a few clearly long calls count", () => {
+test("when the measuring time is over, a few clearly long calls make a bolt CPU-bound", () => {
   assert.deepEqual(
     [[], [150], [1, 30], [5, 30], times(4, 0.5), times(4, 1)].map((timesMs) => computes(timesMs, true)),
     [false, false, false, true, false, true],

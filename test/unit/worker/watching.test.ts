@@ -41,7 +41,7 @@ function stage() {
 }
 
 describe("a worker's metrics", () => {
-  it("are served only when asked for, on the slot plus 1000, and a taken port is only a warning", async () => {
+  it("are served only if configured, on the slot's port plus 1000; a port in use only causes a warning", async () => {
     const { serve, scrape, warnings } = stage();
     assert.equal(await serve({}), null);
     await serve({ "topology.metrics.reporters": [{ class: "another" }, reporter] });
@@ -51,7 +51,7 @@ describe("a worker's metrics", () => {
     assert.match(warnings.join(), /^Could not serve the metrics on port 7700/);
   });
 
-  it("tell the latency and the capacity of the last seconds, and the author's numbers", async () => {
+  it("report recent latency and capacity, and the metrics of user code", async () => {
     const { serve, scrape, told, pass } = stage();
     await serve({ "topology.metrics.reporters": [reporter] });
     await pass(10_000);
@@ -67,7 +67,7 @@ describe("a worker's metrics", () => {
 });
 
 describe("tracing", () => {
-  it("is off without the tracer, and takes OpenTelemetry's variables", () => {
+  it("is off without the tracer, and reads OpenTelemetry's environment variables", () => {
     const shareOf = (sampler: string, arg: unknown) =>
       tracingOf({ ...tracer, "topology.environment": { OTEL_TRACES_SAMPLER: sampler, OTEL_TRACES_SAMPLER_ARG: arg } })
         ?.share;
@@ -83,7 +83,7 @@ describe("tracing", () => {
     );
   });
 
-  it("says once a minute that the collector is away", async () => {
+  it("warns once a minute while the collector is unreachable", async () => {
     const { runtime, warnings, pass, finish } = stage();
     const builder = new TopologyBuilder();
     builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }));

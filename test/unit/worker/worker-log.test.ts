@@ -40,7 +40,7 @@ describe("a worker's log", () => {
 });
 
 describe("the log levels of a worker", () => {
-  it("are INFO without a word", () => {
+  it("are INFO by default", () => {
     const levels = new LogLevels();
     assert.deepEqual(
       (["trace", "debug", "info", "warn", "error"] as const).map((level) => levels.admits("worker", level)),
@@ -57,7 +57,7 @@ describe("the log levels of a worker", () => {
     assert.deepEqual(levels.apply(config(["ROOT", "ERROR"], ["STDIO", "debug"]), 0), [], "nothing has changed");
   });
 
-  it("stay while nimbus says that they are unchanged, and go back when they are removed", () => {
+  it("are kept on UNCHANGED, and reset on REMOVE", () => {
     const levels = new LogLevels();
     levels.apply(config(["ROOT", "DEBUG"], ["STDIO", "OFF"]), 0);
     const words = levels.apply(
@@ -70,7 +70,7 @@ describe("the log levels of a worker", () => {
     assert.equal(levels.admits("worker", "debug"), false);
   });
 
-  it("go back by themselves when their time is up, and an old setting is none", () => {
+  it("reset when their timeout expires, and an expired setting is ignored", () => {
     const levels = new LogLevels();
     levels.apply(config(["worker", "TRACE", 5000]), 1000);
     assert.deepEqual(levels.expire(4999), []);
@@ -81,7 +81,7 @@ describe("the log levels of a worker", () => {
     assert.equal(levels.admits("worker", "trace"), false);
   });
 
-  it("say what nobody listens to", () => {
+  it("report a setting for an unknown logger", () => {
     const [words] = new LogLevels().apply(config(["org.apache.storm", "DEBUG"]), 0);
     assert.match(words ?? "", /There is no logger org\.apache\.storm in this worker; it has ROOT, worker, STDIO/);
   });

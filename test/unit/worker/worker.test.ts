@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { addresses, Bench, type Sent } from "./bench.ts";
 
 describe("a worker", () => {
-  it("connects to every worker but itself, and again when told that one has moved", async () => {
+  it("connects to every other worker, and reconnects when one's address changes", async () => {
     const bench = new Bench();
     await bench.listen();
     bench.worker.connect(addresses("fake://0", "fake://elsewhere"));
@@ -13,7 +13,7 @@ describe("a worker", () => {
     ]);
   });
 
-  it("executes what comes from other workers, its tree and all, and sends on what is anchored to it", async () => {
+  it("executes remote tuples with their message ids, and sends anchored tuples on in the same trees", async () => {
     const bench = new Bench();
     await bench.start();
     bench.receive("one", [1, 2, 3, 4]);
@@ -41,7 +41,7 @@ describe("a worker", () => {
     assert.ok(bench.endpoint.flushes > 0);
   });
 
-  it("keeps what comes before it is open until it is open", async () => {
+  it("queues tuples that arrive early until it has started", async () => {
     const ready = Promise.withResolvers<void>();
     const bench = new Bench({ prepare: () => ready.promise });
     await bench.listen();
@@ -61,7 +61,7 @@ describe("a worker", () => {
     ["says that its task is under pressure", (bench: Bench, on: boolean) => bench.handlers.pressure(1, on ? [3] : [])],
     ["cannot be sent more", (bench: Bench, on: boolean) => bench.handlers.congestion(1, on)],
   ] as const) {
-    it(`holds its spout and bolts while another worker ${what}`, async () => {
+    it(`pauses its spout and bolts while another worker ${what}`, async () => {
       const bench = new Bench();
       await bench.start();
       bench.emitting = true;
@@ -82,7 +82,7 @@ describe("a worker", () => {
     });
   }
 
-  it("goes on only when neither pressure nor congestion holds it", async () => {
+  it("resumes only when both backpressure and congestion have ended", async () => {
     const bench = new Bench();
     await bench.start();
     bench.handlers.pressure(1, [3]);
@@ -95,7 +95,7 @@ describe("a worker", () => {
     await bench.world.until(() => bench.executed.length === 1, { what: "it goes on" });
   });
 
-  it("tells the others when a queue of its own is full, and when it has drained", async () => {
+  it("notifies its peers when one of its queues is full, and when it has drained", async () => {
     const bench = new Bench({ slow: true });
     await bench.start();
     for (let value = 0; value < 6; value++) bench.receive(value);
@@ -112,7 +112,7 @@ describe("a worker", () => {
     );
   });
 
-  it("tells of frames that were lost, and goes on", async () => {
+  it("reports lost frames, and keeps running", async () => {
     const bench = new Bench();
     await bench.start();
     bench.handlers.lost(1, 3);
@@ -124,7 +124,7 @@ describe("a worker", () => {
     await bench.world.until(() => bench.executed.length === 1, { what: "it goes on" });
   });
 
-  it("is quiet only when nothing is queued or under way", async () => {
+  it("is idle only when no tuple is queued or being executed", async () => {
     const bench = new Bench({ slow: true });
     await bench.start();
     await bench.world.until(() => bench.worker.progress.quiet, { what: "quiet" });
@@ -137,7 +137,7 @@ describe("a worker", () => {
     assert.equal(bench.worker.progress.sent, 1);
   });
 
-  it("says false when its components cannot be opened, and whose fault it is", async () => {
+  it("returns false from open if a component fails to prepare, and reports which task failed", async () => {
     const bench = new Bench({ prepare: () => Promise.reject(new Error("no")) });
     await bench.listen();
     assert.equal(await bench.finish(bench.worker.open()), false);

@@ -38,7 +38,7 @@ function realLeaders({ zxids, down, apart }: Scenario): string[] {
 }
 
 describe("the election of lab 16", () => {
-  it("has the real election's leader, or none, with dead servers and a cut network", async () => {
+  it("elects the same leader as the real election, or none, with dead servers and partitions", async () => {
     const outcomes = new Set<string>();
     for (let seed = 1; seed <= 300; seed++) {
       const scenario = part.scenario(new SeededRandom(seed), "majority");

@@ -5,7 +5,7 @@ import { bothSides } from "../../../contract/runtime/sides.ts";
 
 for (const side of bothSides.slice(-2)) {
   describe(`files of a pattern, ${side.name}`, () => {
-    it("are those of a folder, a path or a pattern; the oldest first", () =>
+    it("are found by folder, path or glob, the oldest first", () =>
       side.run(async ({ runtime, directory }) => {
         const { fs, timers } = runtime;
         for (const path of [

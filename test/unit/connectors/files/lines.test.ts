@@ -34,7 +34,7 @@ const piece = fc.oneof(
 );
 
 describe("lines of a file", () => {
-  it("are what is between its line ends, however much is read at a time, and can be read again", () =>
+  it("are split at newlines for any read size, and can be reread by their offsets", () =>
     fc.assert(
       fc.asyncProperty(fc.array(piece, { maxLength: 40 }), fc.integer({ min: 1, max: 60 }), async (pieces, bytes) => {
         const text = `x${pieces.join("")}`;
@@ -58,7 +58,7 @@ describe("lines of a file", () => {
       { numRuns: 200 },
     ));
 
-  it("end where whole ones do", () =>
+  it("end at the last newline, or at the end of the file when an unfinished line is accepted", () =>
     withFile("one\ntwo", async (file) => {
       const ends = [0, 4, 7, 9].map(async (from) => [
         await endOfLines(file, from, { takesRest: false }),
@@ -72,7 +72,7 @@ describe("lines of a file", () => {
       ]);
     }));
 
-  it("come in pieces of whole characters when they are too long", () =>
+  it("are split between characters when they are too long", () =>
     withFile(`${"€".repeat(mebibyte)}\nend`, async (file) => {
       const lines = await readAll(file, mebibyte);
       const pieces = lines.slice(0, -1).map(({ text }) => text);
@@ -80,7 +80,7 @@ describe("lines of a file", () => {
       assert.equal(pieces.join(""), "€".repeat(mebibyte));
     }));
 
-  it("do not begin with the mark of Windows' editors", () =>
+  it("drop a byte order mark at the start of the file only", () =>
     withFile("\ufeffa\n\ufeffb\n", async (file) => {
       const lines = await readAll(file, mebibyte);
       assert.deepEqual(
@@ -89,7 +89,7 @@ describe("lines of a file", () => {
       );
     }));
 
-  it("are marked by what is before them", () =>
+  it("have a stable fingerprint of the preceding bytes that differs between offsets", () =>
     withFile("2026-01-01 one\n2026-01-02 two\n", async (file) => {
       const marks = new Set(await Promise.all([0, 1, 15, 30].map((position) => markAt(file, position))));
       assert.equal(marks.size, 4);

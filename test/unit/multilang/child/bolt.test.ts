@@ -20,7 +20,7 @@ const emitted = (id: string, word: string) => ({
 });
 
 describe("a bolt in a process of its own", () => {
-  it("says what it emits, anchored, and what it acks; all of a turn in one write", async () => {
+  it("sends its anchored emits and its acks, those of one turn in one write", async () => {
     const side = await WorkerSide.start(splitting);
     side.tell(sentence("-12", "say hello"), sentence("34", "über"));
     assert.deepEqual(await side.words(5), [
@@ -34,7 +34,7 @@ describe("a bolt in a process of its own", () => {
     assert.equal(await side.end(), 0);
   });
 
-  it("counts what it does, and has what the component publishes, as in a worker of ours", async () => {
+  it("reports its metrics and published values, as in a storm-lab worker", async () => {
     const side = await WorkerSide.start(
       bolt({
         prepare: (_conf, context) => context.publish("words", 3),
@@ -54,7 +54,7 @@ describe("a bolt in a process of its own", () => {
     assert.deepEqual(side.component?.results(), new Map([["words", [3]]]));
   });
 
-  it("speaks MessagePack with a worker that does", async () => {
+  it("uses MessagePack when its worker does", async () => {
     const side = await WorkerSide.start(splitting, splitHandshake, await loadMsgpackCodec());
     side.tell(sentence("1", "say"));
     const [emit, ack] = await side.words(2);
@@ -113,7 +113,7 @@ describe("a bolt in a process of its own", () => {
     }
   });
 
-  it("sends direct emits to tasks that read the stream so, and to no others", async () => {
+  it("sends direct emits to subscribed tasks, and exits with an error for any other task", async () => {
     const side = await WorkerSide.start(
       bolt({
         execute: (tuple, out, context) => {
@@ -133,7 +133,7 @@ describe("a bolt in a process of its own", () => {
     assert.equal(await side.exitCode(), 11);
   });
 
-  it("tells why it ends when the component throws, and goes on when it reports", async () => {
+  it("continues after reportError, and sends the error and exits when the component throws", async () => {
     const side = await WorkerSide.start(
       bolt({
         execute: (tuple, out) => {
@@ -163,7 +163,7 @@ describe("a bolt in a process of its own", () => {
     assert.ok(isClean);
   });
 
-  it("does not wait for a component that never gets ready", async () => {
+  it("answers heartbeats and exits even when prepare never finishes", async () => {
     const never = new Promise<void>(() => {});
     const side = await WorkerSide.start(bolt({ prepare: () => never, execute: () => {}, cleanup: () => never }));
     side.tell({ comp: null, stream: "__heartbeat", task: -1, tuple: [], id: "" });
@@ -172,8 +172,8 @@ describe("a bolt in a process of its own", () => {
   });
 });
 
-describe("what a process of its own is not told", () => {
-  it("is refused by name: where a tuple went, other tasks of the worker, streams of strangers", async () => {
+describe("the context of a component in a process of its own", () => {
+  it("throws a specific error for data that multilang lacks, such as target tasks or the worker's port", async () => {
     const asked: string[] = [];
     const ask = (question: () => unknown): void => {
       try {
@@ -217,7 +217,7 @@ describe("what a process of its own is not told", () => {
     assert.deepEqual(ack, { command: "ack", id: "1" });
   });
 
-  it("leaves what Apache Storm does tell", async () => {
+  it("provides the ids, tasks, streams and groupings from Apache Storm's handshake", async () => {
     let told: unknown;
     const prepare = (_out: unknown, context: TopologyContext) => {
       told = {
@@ -248,7 +248,7 @@ describe("what a process of its own is not told", () => {
     });
   });
 
-  it("tells hooks where a tuple went, when the worker has said it", async () => {
+  it("passes a tuple's target tasks to hooks once the worker has returned them", async () => {
     const told: unknown[] = [];
     const side = await WorkerSide.start(
       bolt({

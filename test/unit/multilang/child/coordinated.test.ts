@@ -39,7 +39,7 @@ function told(id: string, task: number, tuple: readonly unknown[]) {
 }
 
 describe("a coordinated bolt in a process of its own", () => {
-  it("tells the next tasks what they got, and acks, when the worker has said where all went", async () => {
+  it("sends its counts downstream and acks only after the worker has returned all target tasks", async () => {
     const side = await start();
     side.tell(request("1", 77, "a b c"));
     const emits = await side.words(3);
@@ -59,7 +59,7 @@ describe("a coordinated bolt in a process of its own", () => {
     ]);
   });
 
-  it("keeps requests apart whose answers come together, and takes on others meanwhile", async () => {
+  it("keeps separate counts for overlapping requests", async () => {
     const side = await start();
     side.tell(request("1", 1, "a"), request("2", 2, "b c"));
     assert.equal((await side.words(3)).length, 3);
@@ -70,7 +70,7 @@ describe("a coordinated bolt in a process of its own", () => {
     ]);
   });
 
-  it("tells nothing of a request that has failed", async () => {
+  it("sends no counts for a failed request", async () => {
     const side = await start((tuple, out) => {
       out.emit(tuple, [tuple.getValue(0), "a"]);
       out.fail(tuple);

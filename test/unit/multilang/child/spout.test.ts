@@ -12,7 +12,7 @@ const sync = { command: "sync" };
 const next = { command: "next", id: "" };
 
 describe("a spout in a process of its own", () => {
-  it("answers each command when all that it emits for it has been said", async () => {
+  it("answers each command with sync after its emits, and maps message ids back for ack and fail", async () => {
     const log: unknown[] = [];
     const ids = [{ an: "object" }, 7, null];
     let count = 0;
@@ -52,7 +52,7 @@ describe("a spout in a process of its own", () => {
     assert.equal(await side.end(), 0);
   });
 
-  it("may be commanded far ahead", async () => {
+  it("answers thousands of pipelined commands", async () => {
     const side = await WorkerSide.start(spout({ nextTuple: async () => {} }), handshake);
     const commands = Array.from({ length: 5000 }, () => next);
     side.tell(...commands);
@@ -60,7 +60,7 @@ describe("a spout in a process of its own", () => {
     assertEvery(side.said, (message) => message.command === "sync");
   });
 
-  it("tells why it ends when it throws", async () => {
+  it("sends the error and exits when nextTuple rejects", async () => {
     const nextTuple = () => Promise.reject(new Error("no more"));
     const side = await WorkerSide.start(spout({ nextTuple }), handshake);
     side.tell(next, next);

@@ -29,7 +29,7 @@ function post(headers: string, body: string): string {
 }
 
 describe("an HTTP request", () => {
-  it("is read in the same way in any pieces", () => {
+  it("is parsed the same however it is chunked", () => {
     const stream = [
       "GET /drpc/f/a%20b HTTP/1.1\r\nHost: x\r\n\r\n",
       post("Content-Length: 5", "hello"),
@@ -58,7 +58,7 @@ describe("an HTTP request", () => {
     );
   });
 
-  it("of a client that waits for a word gets it, once, unless the body is there", () => {
+  it("with Expect: 100-continue gets one continue before its body arrives", () => {
     const reader = new HttpRequestReader(bodyBytesMax);
     reader.push(Buffer.from(post("Expect: 100-continue\r\nContent-Length: 2", "")));
     assert.equal(reader.read(), "continue");

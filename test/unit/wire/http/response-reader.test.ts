@@ -55,8 +55,8 @@ const answers: readonly (readonly [string, string])[] = [
   ["", "[] fault: the connection ended before the answer did"],
 ];
 
-describe("an HTTP answer", () => {
-  it("is read in the same way in any pieces", () => {
+describe("an HTTP response", () => {
+  it("is parsed the same however it is chunked", () => {
     for (const [text, expected] of answers) {
       assert.equal(readAll(text), expected);
       fc.assert(
@@ -65,7 +65,7 @@ describe("an HTTP answer", () => {
     }
   });
 
-  it("has a head of bounded length", () => {
+  it("is rejected if its head or a chunk-size line is too long", () => {
     assert.equal(readAll(`${ok}Y: ${"y".repeat(100_000)}`), "[] fault: the head is too long");
     const chunk = `${ok}Transfer-Encoding: chunked\r\n\r\n${"1".repeat(2000)}`;
     assert.equal(readAll(chunk), "200 y [] fault: a line between chunks is too long");
@@ -89,7 +89,7 @@ describe("server-sent events", () => {
     " message x\ny",
   ];
 
-  it("are read in the same way in any pieces", () => {
+  it("are parsed the same however they are chunked", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), (cuts) => {
         const told: string[] = [];

@@ -23,14 +23,14 @@ function readIn(pieceBytes: number, bytes: Uint8Array): unknown[] {
 const read = (text: string) => readIn(1 << 20, Buffer.from(text));
 
 describe("multilang JSON", () => {
-  it("ends each message with a line of its own, as Storm's document has it", () => {
+  it("terminates each message with the line end, as Storm's protocol specifies", () => {
     assert.equal(
       Buffer.from(bytesOf({ command: "next", id: "" }, [3, 4])).toString(),
       '{"command":"next","id":""}\nend\n[3,4]\nend\n',
     );
   });
 
-  it("reads what it writes, wherever the bytes are cut", () => {
+  it("round-trips messages however the bytes are chunked", () => {
     const isSafe = (value: unknown) => !/\d{16}/.test(JSON.stringify(value));
     const messages = fc.array(fc.jsonValue().filter(isSafe));
     fc.assert(
@@ -41,7 +41,7 @@ describe("multilang JSON", () => {
     );
   });
 
-  it("keeps whole numbers that JavaScript would round, both ways", () => {
+  it("preserves integers that JavaScript would round, in reading and writing", () => {
     const text = '{"id":9007199254740993,"tuple":[-12345678901234567890,1.5,1e300,"12345678901234567890"]}\nend\n';
     const [message] = read(text);
     assert.deepEqual(message, {
@@ -51,19 +51,19 @@ describe("multilang JSON", () => {
     assert.equal(Buffer.from(bytesOf(message)).toString(), text.replace("1e300", "1e+300"));
   });
 
-  it("takes Python's names for numbers that JSON has not", () => {
+  it("accepts Python's NaN, Infinity and -Infinity", () => {
     const [message] = read('{"tuple":[NaN,-Infinity,"NaN, \\"Infinity",Infinity]}\nend\n');
     assert.deepEqual(message, {
       tuple: [Number.NaN, Number.NEGATIVE_INFINITY, 'NaN, "Infinity', Number.POSITIVE_INFINITY],
     });
   });
 
-  it("gives other languages what they know instead of what only JavaScript has", () => {
+  it("writes Map, Set, Uint8Array and bigint as plain JSON values", () => {
     const tuple = [new Map([["a", 1]]), new Set([2]), Uint8Array.of(3, 255), 4n];
     assert.equal(Buffer.from(bytesOf({ tuple })).toString(), '{"tuple":[{"a":1},[2],[3,255],4]}\nend\n');
   });
 
-  it("refuses what is a message only together with another", () => {
+  it("rejects a message that is valid JSON only when joined with another", () => {
     const reader = jsonCodec.reader();
     reader.push(Buffer.from('{"command":"sync"}\nend\n{"a":[1\nend\n2]}\nend\n'));
     assert.deepEqual(reader.next(), { command: "sync" });
@@ -72,7 +72,7 @@ describe("multilang JSON", () => {
     assert.throws(() => read("1,2\nend\n3\nend\n"), NoMessage);
   });
 
-  it("shows what is no message", () => {
+  it("throws on stray output, with its text in the error", () => {
     const noise = (thrown: unknown) => thrown instanceof NoMessage && thrown.text.startsWith("hello from print");
     assert.throws(() => read('hello from print\n{"command":"sync"}\nend\n'), noise);
   });

@@ -11,7 +11,7 @@ const messages = [
 ];
 
 describe("multilang MessagePack", () => {
-  it("reads what it writes, wherever the bytes are cut", () => {
+  it("round-trips messages however the bytes are chunked", () => {
     const writer = msgpackCodec.writer();
     for (const message of messages) writer.write(message);
     const bytes = writer.take();
@@ -26,7 +26,7 @@ describe("multilang MessagePack", () => {
     }
   });
 
-  it("writes what Python's msgpack reads: texts as keys, and nothing of msgpackr's own", () => {
+  it("writes plain maps with string keys, without msgpackr's extensions, for Python's msgpack", () => {
     const writer = msgpackCodec.writer();
     writer.write({ "1": "a" });
     // A fixmap or map 16 with one pair, then fixstr "1" and fixstr "a": https://github.com/msgpack/msgpack/blob/master/spec.md
@@ -35,7 +35,7 @@ describe("multilang MessagePack", () => {
     assert.deepEqual(bytes.slice(0, -4), [0x81]);
   });
 
-  it("shows what is no message", () => {
+  it("throws on bytes that are not a message", () => {
     const reader = msgpackCodec.reader();
     assert.throws(
       () => {

@@ -68,7 +68,7 @@ function framed(write: (writer: InstanceType<typeof ThriftWriter>) => void): Buf
 describe("a struct of Apache Storm", () => {
   const names = [...new Set(structs.map(({ name }) => name))];
 
-  it("is there by its name", () => {
+  it("has a storm-lab type of the same name", () => {
     assert.ok(names.length > 80);
     assert.deepEqual(
       names.filter((name) => structTypes[name]?.name !== name),
@@ -77,7 +77,7 @@ describe("a struct of Apache Storm", () => {
   });
 
   for (const name of names) {
-    it(`${name} is read as it was meant, and written to the same bytes`, () => {
+    it(`${name} decodes to the expected value, and encodes to the same bytes`, () => {
       const type = structTypes[name]!;
       for (const golden of structs.filter((each) => each.name === name)) {
         const value = type.decode(bytesOf(golden.bytes));
@@ -95,7 +95,7 @@ describe("a struct of Apache Storm", () => {
 const ownMethods = ["DistributedRPCInvocations.fetchRequests", "DistributedRPCInvocations.results"];
 
 describe("a message of Apache Storm", () => {
-  it("is known for every method of every service", () => {
+  it("is recorded for every method of every service, except storm-lab's own methods", () => {
     const theirs = messages.map(({ service, method }) => `${service}.${method}`).sort();
     const ours = Object.values(services).flatMap(({ name, methods }) =>
       Object.keys(methods).map((m) => `${name}.${m}`),
@@ -107,7 +107,7 @@ describe("a message of Apache Storm", () => {
   for (const { service, method: methodName, ...golden } of messages) {
     const method = services[service]!.methods[methodName]!;
 
-    it(`${service}.${methodName} is called with the same bytes`, () => {
+    it(`${service}.${methodName} has the same request bytes in storm-lab`, () => {
       const call = bytesOf(golden.call);
       const reader = readerOf(call);
       const { sequenceId, ...head } = readMessageHead(reader);
@@ -121,7 +121,7 @@ describe("a message of Apache Storm", () => {
       );
     });
 
-    it(`${service}.${methodName} is answered with the same bytes`, () => {
+    it(`${service}.${methodName} has the same response bytes in storm-lab`, () => {
       for (const reply of golden.replies) checkReply(method, reply);
     });
   }

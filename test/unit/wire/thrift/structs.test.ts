@@ -24,8 +24,8 @@ const nimbusBytes = Buffer.from(
   "base64",
 );
 
-describe("a struct", () => {
-  it("is what Apache Storm wrote, gzipped", () => {
+describe("a Thrift struct", () => {
+  it("is decoded from the gzipped bytes that Apache Storm wrote, and round-trips", () => {
     const summary = gzipThrift(NimbusSummary).decode(nimbusBytes);
     assert.deepEqual(summary, {
       host: "127.0.0.1",
@@ -59,7 +59,7 @@ describe("a struct", () => {
     assert.deepEqual(Assignment.decode(Assignment.encode(assignment)), assignment);
   });
 
-  it("gets its defaults where they are absent", () => {
+  it("gets default values for absent fields", () => {
     // Field 1, a string of one byte; stop.
     assert.deepEqual(Assignment.decode(Buffer.from("0b00010000000164" + "00", "hex")), {
       master_code_dir: "d",
@@ -74,12 +74,12 @@ describe("a struct", () => {
     assert.equal(SupervisorSummary.decode(bytes).version, "VERSION_NOT_PROVIDED");
   });
 
-  it("must have what is required, both ways", () => {
+  it("fails to encode or decode without a required field", () => {
     assert.throws(() => NodeInfo.encode({ node: "n" } as NodeInfo), { ...valueFault, message: /NodeInfo\.port/ });
     assert.throws(() => NodeInfo.decode(Buffer.from("00", "hex")), { ...bytesFault, message: /NodeInfo\.node/ });
   });
 
-  it("passes over fields that it does not know, and known ones of another type", () => {
+  it("skips unknown fields, and known fields of the wrong type", () => {
     const unknown = "0d" + "0063" + "0b0c00000001" + "0000000161" + "0f00010b0000000100000000" + "00";
     const ofOtherType = "08" + "0001" + "00000007";
     const known = Buffer.from(NodeInfo.encode({ node: "n", port: new Set([1]) })).toString("hex");
@@ -87,7 +87,7 @@ describe("a struct", () => {
     assert.deepEqual(NodeInfo.decode(bytes), { node: "n", port: new Set([1]) });
   });
 
-  it("has maps with any key, kept in order", () => {
+  it("keeps maps with any string keys, in their order", () => {
     const creds = new Map([
       ["600", "a"],
       [":all-time", "b"],
@@ -100,8 +100,8 @@ describe("a struct", () => {
   });
 });
 
-describe("a union", () => {
-  it("has one member", () => {
+describe("a Thrift union", () => {
+  it("must have exactly one member", () => {
     const object: ComponentObject = { shell: { execution_command: "python3", script: "split.py" } };
     assert.deepEqual(ComponentObject.decode(ComponentObject.encode(object)), object);
     assert.throws(() => ComponentObject.encode({} as ComponentObject), valueFault);
@@ -113,8 +113,8 @@ describe("a union", () => {
   });
 });
 
-describe("numbers", () => {
-  it("are exact or refused", () => {
+describe("Thrift integers", () => {
+  it("round-trip exactly, or are rejected if fractional or out of range", () => {
     const meta = (version: number): ReadableBlobMeta => ({ settable: { acl: [] }, version });
     for (const version of [0, -1, 2 ** 32, -(2 ** 32) - 1, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER])
       assert.equal(ReadableBlobMeta.decode(ReadableBlobMeta.encode(meta(version))).version, version);
@@ -129,8 +129,8 @@ describe("numbers", () => {
   });
 });
 
-describe("an enumeration", () => {
-  it("is its name; a number without name counts as absent", () => {
+describe("a Thrift enum", () => {
+  it("decodes to its name, and an unknown number counts as absent", () => {
     const error = { msg: "late", type: "SERVER_TIMEOUT" } as const;
     const bytes = Buffer.from(DRPCExecutionException.encode(error));
     assert.deepEqual(DRPCExecutionException.decode(bytes), error);
@@ -146,8 +146,8 @@ describe("an enumeration", () => {
   });
 });
 
-describe("an exception", () => {
-  it("is an error of ours that knows its struct", () => {
+describe("a Thrift exception", () => {
+  it("is a storm-lab error that carries its struct, message and code", () => {
     const error: unknown = DRPCExecutionException.error({ msg: "no", type: "FAILED_REQUEST" });
     assert.ok(DRPCExecutionException.is(error));
     assert.equal(error.value.type, "FAILED_REQUEST");
@@ -170,7 +170,7 @@ describe("hostile bytes", () => {
     assert.throws(() => gzipThrift(StormBase).decode(Buffer.from("no gzip")), bytesFault);
   });
 
-  it("are refused when something follows", () => {
+  it("are refused if they are truncated or have trailing data", () => {
     const bytes = NodeInfo.encode({ node: "n", port: new Set() });
     assert.throws(() => NodeInfo.decode(Buffer.concat([bytes, Buffer.alloc(1)])), bytesFault);
     for (let length = 0; length < bytes.length; length++)

@@ -18,7 +18,7 @@ describe("a connect string", () => {
     assert.deepEqual(parseConnectString("[::1]:3,a:1").map(hostText), ["[::1]:3", "a:1"]);
   });
 
-  it("is refused when it says no place", () => {
+  it("is rejected if it has no valid address", () => {
     for (const text of ["", " , ", "a:0", "a:65536", "a:b", "a:1:2", "a b:1", "/app", "[::1"]) {
       assert.throws(() => parseConnectString(text), { code: "SL-ZK-CONNECT-STRING" }, text);
     }
@@ -28,7 +28,7 @@ describe("a connect string", () => {
 describe("the rotation of servers", () => {
   const hosts = parseConnectString("a:1,b:2,c:3");
 
-  it("tries each once before it waits, then longer and longer up to a second", () => {
+  it("tries each server once in a round, and backs off between rounds up to a second", () => {
     const rotation = new HostRotation(hosts, new SeededRandom(1));
     const tries = Array.from({ length: 30 }, () => rotation.next());
     const rounds = Array.from({ length: 10 }, (_, round) => tries.slice(3 * round, 3 * round + 3));

@@ -36,7 +36,7 @@ async function order(arrivals: readonly string[]): Promise<string[]> {
   return seen;
 }
 
-describe("the delivery of answers and events", () => {
+describe("the delivery of responses and watch events", () => {
   it("keeps the server's order as user code sees it", async () => {
     for (const arrivals of [
       ["reply 1", "event 1"],

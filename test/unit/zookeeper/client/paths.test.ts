@@ -3,8 +3,8 @@ import { describe, it } from "node:test";
 import { operations } from "../../../../src/zookeeper/client/operations.ts";
 import { checkPath } from "../../../../src/zookeeper/client/paths.ts";
 
-describe("a node's path", () => {
-  it("is what ZooKeeper takes", () => {
+describe("a znode's path", () => {
+  it("is accepted if it is valid in ZooKeeper", () => {
     for (const path of ["/", "/a", "/a/b", "/词/数据", "/...", "/a.b", "/ a", "/-_$%"]) checkPath(path);
     checkPath("/a/", true);
     checkPath("/", true);
@@ -25,7 +25,7 @@ describe("a node's path", () => {
     }
   });
 
-  it("is refused otherwise, with the reason", () => {
+  it("is rejected with SL-ZK-BAD-ARGUMENTS if it is invalid", () => {
     for (const path of [
       "",
       "a",

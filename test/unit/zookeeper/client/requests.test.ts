@@ -7,8 +7,8 @@ import { requestBytes, requestBytesMax } from "../../../../src/zookeeper/client/
 const open = [{ perms: 31, scheme: "world", id: "anyone" }] as const;
 const hex = (bytes: Buffer) => bytes.toString("hex");
 
-describe("requests as bytes", () => {
-  it("are those of a Java client", () => {
+describe("the client's wire format", () => {
+  it("encodes requests byte for byte like the Java client", () => {
     const body = "00000002 2f61 00000001 78 00000001 0000001f 00000005 776f726c64 00000006 616e796f6e65 00000000";
     const create = encodeRequest(1, { op: "create", path: "/a", data: Buffer.from("x"), acl: open, flags: 0 });
     assert.equal(hex(create), `00000032 00000001 00000001${body}`.replaceAll(" ", ""));
@@ -19,20 +19,20 @@ describe("requests as bytes", () => {
     assert.equal(hex(encodeRequest(8, { op: "closeSession" })), "0000000800000008fffffff5");
   });
 
-  it("of a multi end with a header that says so", () => {
+  it("ends a multi with a terminating header", () => {
     const multi = encodeRequest(1, { op: "multi", operations: [{ op: "check", path: "/a", version: 2 }] });
     const expected = "0000002400000001 0000000e 0000000d00ffffffff 000000022f61 00000002 ffffffff01ffffffff";
     assert.equal(hex(multi), expected.replaceAll(" ", ""));
   });
 
-  it("refuse results of an operation that nobody knows", () => {
+  it("rejects a multi result of an unknown operation", () => {
     const bytes = Buffer.from("0000006300ffffffff", "hex");
     assert.throws(() => readReply("multi", new JuteReader(bytes)), /unknown operation 99/);
   });
 });
 
-describe("the size of a request", () => {
-  it("is at least what is sent", () => {
+describe("the estimated size of a request", () => {
+  it("is within 40 bytes of the encoded size", () => {
     const data = Buffer.alloc(5000);
     for (const request of [
       { op: "setData", path: "/词", data, version: 0 },

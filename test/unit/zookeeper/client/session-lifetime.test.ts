@@ -16,13 +16,13 @@ function session() {
   };
 }
 
-describe("what answers assure of a session", () => {
-  it("is settled by the handshake, which the leader confirms", () => {
+describe("a session's guaranteed lifetime", () => {
+  it("starts at the handshake, which the leader confirms", () => {
     const { lifetime } = session();
     assert.deepEqual([lifetime.confirmedMs, lifetime.settledMs], [0, 0]);
   });
 
-  it("is settled only when a later request proves that the leader has heard of it", () => {
+  it("is extended by a request only once a later one proves that the leader has seen it", () => {
     const { lifetime, answer } = session();
     assert.ok(answer(270, 280));
     assert.deepEqual([lifetime.confirmedMs, lifetime.settledMs], [270, 0]);
@@ -32,7 +32,7 @@ describe("what answers assure of a session", () => {
     assert.deepEqual([lifetime.confirmedMs, lifetime.settledMs], [540, 270]);
   });
 
-  it("goes on for ever with a ping a quarter of the time-out apart", () => {
+  it("never runs out with a ping about every quarter of the timeout", () => {
     const { lifetime, answer } = session();
     for (let atMs = 290; atMs < 100_000; atMs += 290) {
       assert.ok(answer(atMs, atMs + 20), `at ${atMs}`);
@@ -40,7 +40,7 @@ describe("what answers assure of a session", () => {
     }
   });
 
-  it("goes on for ever with requests at any steady pace, and pings where that is slow", () => {
+  it("never runs out with requests at any steady rate, plus pings when they are rare", () => {
     for (let everyMs = 1; everyMs <= 600; everyMs++) {
       const { lifetime, answer } = session();
       let sentMs = 0;
@@ -55,7 +55,7 @@ describe("what answers assure of a session", () => {
     }
   });
 
-  it("ends with an answer that comes when most of the time-out is over", () => {
+  it("is not extended by a response that arrives when most of the timeout has passed", () => {
     const { lifetime, answer } = session();
     assert.equal(answer(300, 751), false, "it was long on its way");
     assert.equal(answer(760, 765), false, "the process stood still");

@@ -22,8 +22,8 @@ function tableWithAll() {
   };
 }
 
-describe("the table of watches", () => {
-  it("tells whom ZooKeeper's table names, one-shot watches once", () => {
+describe("the client's watch table", () => {
+  it("fires the same kinds of watches for each event as ZooKeeper, one-shot watches only once", () => {
     const { nodeCreated, nodeDeleted, nodeDataChanged, nodeChildrenChanged } = eventType;
     const lasting = ["persistent", "persistentRecursive"];
     for (const [type, first, second] of [
@@ -38,7 +38,7 @@ describe("the table of watches", () => {
     }
   });
 
-  it("tells recursive watches of everything below, and of nothing beside", () => {
+  it("fires recursive watches for descendants, but not for siblings or child-list events", () => {
     const { tell } = tableWithAll();
     assert.deepEqual(tell(eventType.nodeCreated, "/a/b/c"), ["persistentRecursive"]);
     assert.deepEqual(tell(eventType.nodeChildrenChanged, "/a/b"), []);
@@ -49,7 +49,7 @@ describe("the table of watches", () => {
     assert.equal(table.take({ type: eventType.nodeDataChanged, path: "/", state: 3 })?.handlers.length, 1);
   });
 
-  it("counts one function once on a path and kind", () => {
+  it("registers the same watcher only once for a path and kind", () => {
     const table = new WatchTable();
     const handler = () => {};
     for (let count = 0; count < 5; count++) table.add("data", "/a", handler, null);
@@ -58,7 +58,7 @@ describe("the table of watches", () => {
     assert.equal(table.has("/a"), false);
   });
 
-  it("forgets what a session owned, and nothing else", () => {
+  it("removes only the watches that a session owns", () => {
     const table = new WatchTable();
     const session = {};
     table.add("data", "/mine", () => {}, session);
@@ -69,7 +69,7 @@ describe("the table of watches", () => {
     assert.deepEqual(table.paths(), { data: ["/both"], exist: [], child: [], persistent: [], persistentRecursive: [] });
   });
 
-  it("ignores events that nobody asked for", () => {
+  it("ignores events that match no watch", () => {
     const { table } = tableWithAll();
     assert.equal(table.take({ type: eventType.none, path: "", state: 0 }), null);
     assert.equal(table.take({ type: eventType.dataWatchRemoved, path: "/a", state: 3 }), null);

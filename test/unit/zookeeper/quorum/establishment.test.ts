@@ -10,8 +10,8 @@ function establishment(): Establishment {
   return new Establishment(3, majorityVerifier([1, 2, 3]), 4, 4 * epoch + 7);
 }
 
-describe("the way of a leader into its epoch", () => {
-  it("opens one above all that a quorum, itself included, has accepted", () => {
+describe("a leader that establishes its epoch", () => {
+  it("picks an epoch one above the highest that a quorum, itself included, has accepted", () => {
     const leader = establishment();
     leader.offer(1, 6);
     leader.offer(2, 4);
@@ -22,7 +22,7 @@ describe("the way of a leader into its epoch", () => {
     assert.equal(leader.epoch, 7);
   });
 
-  it("does not count observers, but listens to what they have accepted", () => {
+  it("does not count observers toward the quorum, but considers their accepted epochs", () => {
     const leader = establishment();
     leader.offer(3, 4);
     leader.offer(8, 9);
@@ -31,19 +31,19 @@ describe("the way of a leader into its epoch", () => {
     assert.equal(leader.epoch, 10);
   });
 
-  it("leads nobody who knows more, by epoch or by history", () => {
+  it("detects a follower that is ahead of it, by epoch or by zxid", () => {
     assert.equal(establishment().ackEpoch(1, 5, 0), "ahead");
     assert.equal(establishment().ackEpoch(1, 4, 4 * epoch + 8), "ahead");
     assert.equal(establishment().ackEpoch(1, 4, 4 * epoch + 7), "counted");
     assert.equal(establishment().ackEpoch(1, 3, 9 * epoch), "counted");
   });
 
-  it("takes a current epoch without transactions for as long as its beginning", () => {
+  it("treats the start of its still empty current epoch as its last zxid", () => {
     const leader = new Establishment(3, majorityVerifier([1, 2, 3]), 4, 3 * epoch + 7);
     assert.equal(leader.ackEpoch(1, 4, 4 * epoch), "counted");
   });
 
-  it("is elected by a quorum that says something new", () => {
+  it("is elected by a quorum of epoch acks, not counting those that had accepted the epoch before", () => {
     const leader = establishment();
     assert.equal(leader.ackEpoch(1, -1, 0), "not-counted");
     assert.equal(leader.ackEpoch(3, 4, 4 * epoch + 7), "counted");
@@ -52,7 +52,7 @@ describe("the way of a leader into its epoch", () => {
     assert.equal(leader.elected, true);
   });
 
-  it("lets those who come after that join, however far they are: they will be cut", () => {
+  it("admits a follower that arrives after the quorum, even if it is ahead", () => {
     const leader = establishment();
     leader.ackEpoch(3, 4, 4 * epoch + 7);
     leader.ackEpoch(2, 4, 0);

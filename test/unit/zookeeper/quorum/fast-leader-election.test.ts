@@ -22,7 +22,7 @@ function threeServers(myId: number): FastLeaderElection {
 }
 
 describe("FastLeaderElection", () => {
-  it("begins by telling its own vote to every voter, itself among them", () => {
+  it("starts by sending its vote to every voter, including itself", () => {
     const effects = threeServers(1).look(0x100000005, 1);
     assert.deepEqual(
       sent(effects).map((effect) => effect.to),
@@ -51,7 +51,7 @@ describe("FastLeaderElection", () => {
     }
   });
 
-  it("waits 200 ms for something better before it takes a quorum's vote as final", () => {
+  it("waits 200 ms for a better vote before it takes a quorum's vote as final", () => {
     const election = threeServers(1);
     election.look(0, 0);
     const vote: Vote = { leader: 3, zxid: 0, electionEpoch: 1, peerEpoch: 0 };
@@ -63,7 +63,7 @@ describe("FastLeaderElection", () => {
     assert.deepEqual(decided, { kind: "decided", state: "FOLLOWING", vote });
   });
 
-  it("goes on when something better comes within that time", () => {
+  it("adopts and broadcasts a better vote that arrives during the final wait", () => {
     const election = new FastLeaderElection({ myId: 1, verifier: majorityVerifier([1, 2, 3]) });
     election.look(0, 0);
     const two: Vote = { leader: 2, zxid: 0, electionEpoch: 1, peerEpoch: 0 };
@@ -76,7 +76,7 @@ describe("FastLeaderElection", () => {
     );
   });
 
-  it("doubles its patience from 200 ms to a minute, and dials when nothing could be delivered", () => {
+  it("doubles its timeout from 200 ms to a minute, and reconnects when nothing could be delivered", () => {
     const election = threeServers(1);
     election.look(0, 0);
     const delays: number[] = [];
@@ -92,7 +92,7 @@ describe("FastLeaderElection", () => {
     );
   });
 
-  it("takes a higher round over and answers a lower one with its proposal", () => {
+  it("adopts a higher round, and responds to a lower one with its proposal", () => {
     const election = threeServers(2);
     election.look(7, 1);
     const higher = election.receive(notification(1, "LOOKING", { leader: 1, zxid: 3, electionEpoch: 9, peerEpoch: 1 }));
@@ -103,7 +103,7 @@ describe("FastLeaderElection", () => {
     ]);
   });
 
-  it("joins a settled quorum only when the leader itself was heard to lead", () => {
+  it("joins an established quorum only after the leader itself reports LEADING", () => {
     const election = threeServers(1);
     election.look(0, 0);
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
@@ -112,7 +112,7 @@ describe("FastLeaderElection", () => {
     assert.equal(decided?.kind === "decided" && decided.state, "FOLLOWING");
   });
 
-  it("does not join on the leader's word alone", () => {
+  it("does not follow a leader that no quorum confirms", () => {
     const election = threeServers(1);
     election.look(0, 0);
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
@@ -121,7 +121,7 @@ describe("FastLeaderElection", () => {
     }
   });
 
-  it("settled, answers those who look with its settled vote and the epoch it serves in", () => {
+  it("responds to LOOKING servers, once decided, with its final vote and current epoch", () => {
     const election = threeServers(1);
     election.look(0, 0);
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
@@ -135,7 +135,7 @@ describe("FastLeaderElection", () => {
     assert.deepEqual(sent(election.receive(notification(3, "LEADING", vote))), []);
   });
 
-  it("an observer proposes nothing and follows", () => {
+  it("proposes no candidate as an observer, and ends up OBSERVING", () => {
     const election = new FastLeaderElection({ myId: 9, verifier: majorityVerifier([1, 2, 3]) });
     const proposed = sent(election.look(5, 1))[0]?.vote;
     assert.equal(proposed?.zxid, -(2 ** 63));
@@ -145,7 +145,7 @@ describe("FastLeaderElection", () => {
     assert.equal(decided?.kind === "decided" && decided.state, "OBSERVING");
   });
 
-  it("whatever the order of delivery, all servers agree on the one with the newest history", () => {
+  it("elects the server with the newest history everywhere, whatever the order of delivery", () => {
     const server = fc.record({ zxid: fc.integer({ min: 0, max: 5 }), epoch: fc.integer({ min: 0, max: 3 }) });
     fc.assert(
       fc.property(fc.array(server, { minLength: 3, maxLength: 7 }), fc.infiniteStream(fc.nat()), (servers, picks) => {

@@ -32,7 +32,7 @@ function refusal(error: number): Txn {
 const closing: Txn = { kind: "closeSession", type: opCode.closeSession, paths: [] };
 
 describe("the requests that a learner has forwarded", () => {
-  it("are answered in order, by session and cxid", () => {
+  it("are matched to transactions in order, by session and cxid", () => {
     const forwarded = new ForwardedRequests(1000);
     const [first, second] = [request(1), request(2)];
     forwarded.add(first, 10);
@@ -43,7 +43,7 @@ describe("the requests that a learner has forwarded", () => {
     assert.equal(forwarded.count, 0);
   });
 
-  it("are not answered by what was proposed before they were sent", () => {
+  it("do not match a transaction that was proposed before they were sent", () => {
     const forwarded = new ForwardedRequests(1000);
     const mine = request(1);
     forwarded.add(mine, 20);
@@ -51,7 +51,7 @@ describe("the requests that a learner has forwarded", () => {
     assert.equal(forwarded.take(answer(21, 1)), mine);
   });
 
-  it("are not answered, soon after a session came, by the refusal of what it sent through the server before", () => {
+  it("do not match a session-moved error meant for the previous server, soon after a session moves", () => {
     const forwarded = new ForwardedRequests(1000);
     const moved = refusal(errorCode.sessionMoved);
     const mine = request(1);
@@ -65,7 +65,7 @@ describe("the requests that a learner has forwarded", () => {
     assert.equal(forwarded.take(answer(23, 2, moved)), late, "long after, it is this server that it has left");
   });
 
-  it("are not answered by the session's expiry, whose cxid is 0 like that of a first request", () => {
+  it("do not match the session's expiry, whose cxid is 0 like that of a first request", () => {
     const forwarded = new ForwardedRequests(1000);
     const [write, close] = [request(0), request(0, opCode.closeSession)];
     forwarded.add(write, 0);
@@ -75,7 +75,7 @@ describe("the requests that a learner has forwarded", () => {
     assert.equal(forwarded.take(answer(3, 0, closing)), close);
   });
 
-  it("are not answered by another operation, nor by one on another node", () => {
+  it("do not match another operation, or one on another znode", () => {
     const forwarded = new ForwardedRequests(1000);
     const body = new JuteWriter().ustring("/a/n-").take();
     const mine: ServerRequest = { ...request(1, opCode.create), body };
@@ -94,7 +94,7 @@ describe("the requests that a learner has forwarded", () => {
     assert.equal(forwarded.take(answer(3, 1, { ...created, path: "/a/n-0000000003" })), mine);
   });
 
-  it("are forgotten with their connection", () => {
+  it("are dropped when their connection closes", () => {
     const forwarded = new ForwardedRequests(1000);
     const client = { sessionId: session, closed: false };
     forwarded.add(request(1, opCode.setData, client), 0);

@@ -14,7 +14,7 @@ const zxids = (entries: readonly { readonly proposal: { readonly header: { reado
   entries.map(({ proposal }) => proposal.header.zxid);
 
 describe("a leader's ledger of proposals", () => {
-  it("commits what a majority has, in order", () => {
+  it("commits what a majority has acked, in order", () => {
     const ledger = new ProposalLedger(majorityVerifier([1, 2, 3, 4, 5]), 0);
     for (const zxid of [1, 2, 3]) proposing(ledger, zxid);
     assert.deepEqual(zxids(ledger.ack(1, 3)), []);
@@ -26,7 +26,7 @@ describe("a leader's ledger of proposals", () => {
     assert.equal(ledger.outstanding.length, 0);
   });
 
-  it("counts nobody twice, and no observer", () => {
+  it("ignores duplicate acks and those of observers", () => {
     const ledger = new ProposalLedger(majorityVerifier([1, 2, 3]), 0);
     proposing(ledger, 1);
     assert.deepEqual(zxids(ledger.ack(1, 1)), []);
@@ -35,7 +35,7 @@ describe("a leader's ledger of proposals", () => {
     assert.deepEqual(zxids(ledger.ack(2, 1)), [1]);
   });
 
-  it("forgets what a server said before it came back", () => {
+  it("discards a server's earlier acks when it reconnects", () => {
     const ledger = new ProposalLedger(majorityVerifier([1, 2, 3]), 0);
     proposing(ledger, 1);
     ledger.ack(2, 1);
@@ -44,7 +44,7 @@ describe("a leader's ledger of proposals", () => {
     assert.deepEqual(zxids(ledger.ack(2, 1)), [1]);
   });
 
-  it("answers a sync after what was proposed before it, and at once when that is nothing", () => {
+  it("completes a sync once earlier proposals are committed, or at once if there are none", () => {
     const ledger = new ProposalLedger(majorityVerifier([1]), 0);
     const answered: string[] = [];
     ledger.afterOutstanding(() => answered.push("idle"));
@@ -56,7 +56,7 @@ describe("a leader's ledger of proposals", () => {
     assert.deepEqual(answered, ["idle", "behind 1"]);
   });
 
-  it("knows who owes an answer, and since when", () => {
+  it("returns the time of a server's oldest unacked proposal", () => {
     const ledger = new ProposalLedger(majorityVerifier([1, 2, 3]), 0);
     assert.equal(ledger.oldestUnackedMs(2), null);
     proposing(ledger, 1);
@@ -66,7 +66,7 @@ describe("a leader's ledger of proposals", () => {
     assert.equal(ledger.oldestUnackedMs(2), 20);
   });
 
-  it("refuses to propose backwards", () => {
+  it("rejects a proposal whose zxid does not increase", () => {
     const ledger = new ProposalLedger(majorityVerifier([1]), 5);
     assert.throws(() => proposing(ledger, 5), /in zxid order/);
   });

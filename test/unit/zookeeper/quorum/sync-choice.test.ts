@@ -30,7 +30,7 @@ function outline(choice: SyncChoice): unknown {
   return [choice.kind, choice.zxid, ...choice.missing.map(({ header }) => header.zxid)];
 }
 
-describe("the way to bring a learner to the leader's state", () => {
+describe("the sync mode for a learner", () => {
   const zxids = [at(1, 3), at(1, 4), at(1, 5), at(2, 1), at(2, 2), at(2, 4)];
   const last = at(2, 4);
   const choose = (learner: number, processed = last) =>
@@ -38,34 +38,34 @@ describe("the way to bring a learner to the leader's state", () => {
       chooseSync(learner, { lastProcessedZxid: processed, committed: windowOf(zxids, processed), historyFromZxid: 0 }),
     );
 
-  it("is an empty DIFF for one that has everything", () => {
+  it("is an empty DIFF if it is up to date", () => {
     assert.deepEqual(choose(last), ["diff", last]);
     assert.deepEqual(choose(at(3, 0), at(3, 0)), ["diff", at(3, 0)]);
   });
 
-  it("is a DIFF for one that is in the window", () => {
+  it("is a DIFF if its last zxid is in the window of committed proposals", () => {
     assert.deepEqual(choose(at(1, 5)), ["diff", last, at(2, 1), at(2, 2), at(2, 4)]);
     assert.deepEqual(choose(at(1, 3)), ["diff", last, ...zxids.slice(1)]);
   });
 
-  it("is a DIFF from the border of an epoch", () => {
+  it("is a DIFF if its last zxid is the start of an epoch", () => {
     assert.deepEqual(choose(at(2, 0)), ["diff", last, at(2, 1), at(2, 2), at(2, 4)]);
   });
 
-  it("is a TRUNC for one that has more, and a SNAP when that is only the border of an epoch", () => {
+  it("is a TRUNC if it is ahead, but a SNAP if its last zxid is only the start of a later epoch", () => {
     assert.deepEqual(choose(at(2, 9)), ["trunc", last]);
     assert.equal(choose(at(3, 0)), "snap");
   });
 
-  it("is a TRUNC to the last common transaction for one that went another way in the same epoch", () => {
+  it("is a TRUNC to the last common transaction if it diverged within the same epoch", () => {
     assert.deepEqual(choose(at(2, 3)), ["trunc", at(2, 2), at(2, 4)]);
   });
 
-  it("is a SNAP when the other way ended in another epoch", () => {
+  it("is a SNAP if it diverged in an earlier epoch", () => {
     assert.equal(choose(at(1, 6)), "snap");
   });
 
-  it("is sought in the log for one that is older than the window", () => {
+  it("is decided from the transaction log if it is behind the committed window", () => {
     assert.equal(choose(at(1, 2)), "log");
     const empty = { lastProcessedZxid: last, committed: windowOf([], last), historyFromZxid: last };
     assert.equal(outline(chooseSync(at(1, 2), empty)), "log");
@@ -80,22 +80,22 @@ describe("the way to bring a learner to the leader's state", () => {
       }),
     );
 
-  it("is a DIFF from the log when that holds the learner's last and reaches the window", () => {
+  it("is a DIFF from the log if the log has its last zxid and reaches the committed window", () => {
     const log = [at(1, 1), at(1, 2), at(1, 3), at(1, 4)];
     assert.deepEqual(fromLog(at(1, 1), log, 0), ["diff", last, at(1, 2), ...zxids]);
     assert.equal(fromLog(at(1, 1), log.slice(0, 2), 0), "snap");
     assert.equal(fromLog(at(1, 1), [], 0), "snap");
   });
 
-  it("is a DIFF from the image that the log continues", () => {
+  it("is a DIFF if its last zxid is that of the snapshot which the log continues", () => {
     assert.deepEqual(fromLog(at(1, 1), [at(0, 7), at(1, 2), at(1, 3)], at(1, 1)), ["diff", last, at(1, 2), ...zxids]);
   });
 
-  it("is a SNAP when an image stands in the leader's log where the learner ends", () => {
+  it("is a SNAP if the leader's log has a gap, filled by a snapshot, after its last zxid", () => {
     assert.equal(fromLog(at(1, 1), [at(1, 1), at(1, 3)], at(1, 2)), "snap");
   });
 
-  it("is a TRUNC from the log for one that went another way there", () => {
+  it("is a TRUNC if it diverged within the range of the log", () => {
     assert.deepEqual(fromLog(at(1, 2), [at(1, 1), at(1, 3), at(1, 4)], 0), ["trunc", at(1, 1), ...zxids]);
   });
 });

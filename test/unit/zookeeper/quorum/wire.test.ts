@@ -37,8 +37,8 @@ const captured = {
     "01000016b6880000 00000000 0000000100000001 000001a20729a831 fffffff6 00004e20 00000002 0000000051c6d660",
 };
 
-describe("the election port's bytes", () => {
-  it("introduce a server as ZooKeeper does", () => {
+describe("the election port's protocol", () => {
+  it("encodes and decodes the initial message as ZooKeeper does", () => {
     assert.deepEqual(Buffer.from(encodeInitialMessage(1, "127.0.0.1:42321")), hex(captured.introduction));
     assert.deepEqual(readInitialMessage(hex(captured.introduction)), {
       kind: "message",
@@ -48,14 +48,14 @@ describe("the election port's bytes", () => {
     });
   });
 
-  it("are an introduction only when they are whole", () => {
+  it("treats a truncated initial message as incomplete", () => {
     const whole = hex(captured.introduction);
     for (let length = 0; length < whole.length; length++) {
       assert.equal(readInitialMessage(whole.subarray(0, length)).kind, "incomplete");
     }
   });
 
-  it("refuse other versions, lengths and addresses", () => {
+  it("rejects an initial message with a bad version, length or address", () => {
     const refused = [
       "fffffffffffffffe 0000000000000001 00000001 61",
       "ffffffffffff0000 0000000000000001 00000000",
@@ -65,13 +65,13 @@ describe("the election port's bytes", () => {
     for (const bytes of refused) assert.equal(readInitialMessage(hex(bytes)).kind, "malformed", bytes);
   });
 
-  it("may name several addresses, and the wildcard is none", () => {
+  it("accepts several addresses in the initial message, and skips the wildcard", () => {
     const address = Buffer.from("0.0.0.0:3888|[::1]:3889");
     const bytes = Buffer.concat([hex("ffffffffffff0001 0000000000000002 00000017"), address]);
     assert.deepEqual(readInitialMessage(bytes), { kind: "message", sid: 2n, address: "[::1]:3889", length: 43 });
   });
 
-  it("carry a vote as ZooKeeper writes it", () => {
+  it("encodes and decodes a vote as ZooKeeper does", () => {
     const bytes = hex(captured.notification);
     const read = decodeNotification(bytes.subarray(4));
     assert.ok(read);
@@ -81,7 +81,7 @@ describe("the election port's bytes", () => {
     assert.deepEqual(Buffer.from(encodeNotification(read)), bytes);
   });
 
-  it("are read in the older, shorter forms too", () => {
+  it("decodes the older, shorter forms of a vote too", () => {
     const old = hex("00000002 0000000000000003 0000000400000007 0000000000000009");
     assert.deepEqual(decodeNotification(old), {
       state: 2,
@@ -97,8 +97,8 @@ describe("the election port's bytes", () => {
   });
 });
 
-describe("the quorum port's bytes", () => {
-  it("register a follower as ZooKeeper does", () => {
+describe("the quorum port's protocol", () => {
+  it("encodes and decodes FOLLOWERINFO as ZooKeeper does", () => {
     const data = encodeLearnerInfo({ sid: 1n, protocolVersion: 0x10000, configVersion: 0n });
     const packet = { type: packetType.followerInfo, zxid: 0, data, authInfo: null };
     assert.deepEqual(encodeQuorumPacket(packet), hex(captured.followerInfo));
@@ -108,7 +108,7 @@ describe("the quorum port's bytes", () => {
     assert.deepEqual(decodeLearnerInfo(data), { sid: 1n, protocolVersion: 0x10000, configVersion: 0n });
   });
 
-  it("forward a request and propose it", () => {
+  it("decodes ZooKeeper's forwarded request and its proposal", () => {
     const request = decodeForwardedRequest(hex(captured.createSession));
     assert.deepEqual(
       { ...request, body: request.body.toString("hex") },
@@ -125,7 +125,7 @@ describe("the quorum port's bytes", () => {
     assert.deepEqual(txn, { kind: "createSession", type: -10, timeoutMs: 20_000 });
   });
 
-  it("tell of sessions", () => {
+  it("encodes touched sessions and revalidation responses as ZooKeeper does", () => {
     const sessions = [
       { sessionId: 0x01000016b6880000n, timeoutMs: 20_000 },
       { sessionId: -1n, timeoutMs: 4000 },
@@ -138,7 +138,7 @@ describe("the quorum port's bytes", () => {
     assert.deepEqual(encodeInt(-1), hex("ffffffff"));
   });
 
-  it("come apart into the same packets however they are cut", () => {
+  it("yields the same packets however the bytes are chunked", () => {
     const packet = fc.record(
       {
         type: fc.integer({ min: 1, max: 19 }),
@@ -170,14 +170,14 @@ describe("the quorum port's bytes", () => {
     );
   });
 
-  it("end in an error, not in a full memory, when they are no packets", () => {
+  it("throws on an oversized packet instead of buffering without limit", () => {
     const stream = new QuorumStream();
     stream.push(hex("00000001 0000000000000000 7fffffff 00"));
     stream.push(Buffer.alloc(5 * 1024 * 1024));
     assert.throws(() => stream.next(), JuteError);
   });
 
-  it("let another format stand between two packets", () => {
+  it("allows raw snapshot bytes between two packets", () => {
     const stream = new QuorumStream();
     const packet = encodeQuorumPacket({ type: packetType.snap, zxid: 7, data: null, authInfo: null });
     stream.push(Buffer.concat([packet, Buffer.from("image"), hex("0000000a"), Buffer.from("BenWas")]));

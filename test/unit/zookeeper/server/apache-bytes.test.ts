@@ -33,7 +33,7 @@ async function diskWith(snapshots: readonly string[]): Promise<Disk> {
 }
 
 describe("a data folder of Apache ZooKeeper", () => {
-  it("gives the same tree from each of its snapshots, fuzzy as they are", async () => {
+  it("restores the same tree from each of its fuzzy snapshots", async () => {
     const pictures: unknown[] = [];
     for (const snapshot of ["snapshot.0", "snapshot.5", "snapshot.9", "snapshot.d", "snapshot.11"]) {
       const database = await (await diskWith([snapshot])).open();
@@ -68,7 +68,7 @@ describe("a data folder of Apache ZooKeeper", () => {
       }
     });
 
-  it("holds what was written there", async () => {
+  it("restores its data, ACLs, special znodes and sessions", async () => {
     const { tree, sessions } = await (await diskWith(["snapshot.d"])).open();
     assert.equal(tree.get("/a")?.data?.toString(), "yy");
     assert.deepEqual(tree.aclOf(tree.get("/a")!), [
@@ -87,7 +87,7 @@ describe("a data folder of Apache ZooKeeper", () => {
     assert.equal(sessions.size, 1);
   });
 
-  it("has transactions that we would write byte for byte, but for the digest", () => {
+  it("has transactions that storm-lab encodes byte for byte, except for the digest", () => {
     let compared = 0;
     for (const [name, bytes] of apacheFiles()) {
       if (!name.startsWith("log.")) continue;
@@ -115,8 +115,8 @@ function timeless(hex: string): string {
   return hex.replace(/000001(a2|9b)[0-9a-f]{8}/g, "<time>");
 }
 
-describe("a server of ours", () => {
-  it("answers byte for byte what Apache ZooKeeper answered", async () => {
+describe("storm-lab's ZooKeeper server", () => {
+  it("responds byte for byte as Apache ZooKeeper did", async () => {
     const { world } = new Disk();
     const { runtime } = world.start({ host: "server" });
     const config = parseZooConfig("dataDir=/zk\nclientPort=2181\nextendedTypesEnabled=true", "zoo.cfg");

@@ -14,13 +14,13 @@ const options = { superDigest: null, digestAlgorithm: "SHA1" };
 /** Java's DigestAuthenticationProvider makes this digest of super:test. */
 const superDigest = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
-describe("digest", () => {
-  it("is user and base64 of SHA-1, as Java makes it", () => {
+describe("the digest scheme", () => {
+  it("computes an id as the user and the base64 of SHA-1, as Java does", () => {
     assert.equal(digestId("super:test"), superDigest);
     assert.equal(digestId("no colon"), null);
   });
 
-  it("proves an identity, and super beside it for the configured one", () => {
+  it("authenticates an identity, and also grants super to the configured one", () => {
     assert.deepEqual(authenticate("digest", "super:test", "127.0.0.1", options), [
       { scheme: "digest", id: superDigest },
     ]);
@@ -32,13 +32,13 @@ describe("digest", () => {
     assert.equal(authenticate("sasl", "x", "127.0.0.1", options), null);
   });
 
-  it("shows a person's name and never the hash", () => {
+  it("shows the user name and never the hash", () => {
     assert.equal(userNameOf({ scheme: "digest", id: superDigest }), "super");
     assert.equal(userNameOf({ scheme: "ip", id: "10.0.0.1" }), "10.0.0.1");
   });
 });
 
-describe("ip", () => {
+describe("the ip scheme", () => {
   for (const [network, address, inside] of [
     ["10.0.0.1", "10.0.0.1", true],
     ["10.0.0.0/8", "10.200.3.4", true],
@@ -58,12 +58,12 @@ describe("ip", () => {
   }
 
   for (const id of ["10.0.0.256", "10.0.0", "10.0.0.1/33", "10.0.0.1/x", "1::2::3", ":::", "name", ""]) {
-    it(`"${id}" is no address`, () => assert.equal(fixupAcl([{ perms: 1, scheme: "ip", id }], []), null));
+    it(`"${id}" is rejected as an address`, () => assert.equal(fixupAcl([{ perms: 1, scheme: "ip", id }], []), null));
   }
 });
 
-describe("a list", () => {
-  it("that is empty lets everybody in, one without the permission nobody", () => {
+describe("an ACL", () => {
+  it("allows everyone if it is empty, and denies a permission that it does not grant", () => {
     assert.equal(checkAcl([], permission.write, []), errorCode.ok);
     assert.equal(
       checkAcl([{ perms: permission.read, scheme: "world", id: "anyone" }], permission.write, []),
@@ -71,12 +71,12 @@ describe("a list", () => {
     );
   });
 
-  it("never stops super", () => {
+  it("never denies super", () => {
     const acl = [{ perms: permission.read, scheme: "digest", id: "u:x" }];
     assert.equal(checkAcl(acl, permission.write, [{ scheme: "super", id: "" }]), errorCode.ok);
   });
 
-  it("loses duplicates and keeps its order", () => {
+  it("is deduplicated in order, and rejected if it is invalid", () => {
     const [a, b] = [
       { perms: 1, scheme: "world", id: "anyone" },
       { perms: 2, scheme: "ip", id: "10.0.0.1" },

@@ -29,7 +29,7 @@ it("the ports between servers listen only on the server's own address by default
   assert.equal(parseZooConfig(`${minimal}quorumListenOnAllIPs=true`, "zoo.cfg").quorumListenOnAllIps, true);
 });
 
-describe("properties", () => {
+describe("properties files", () => {
   it("follow Java's syntax", () => {
     const text = [
       "# comment",
@@ -65,7 +65,7 @@ describe("properties", () => {
     );
   });
 
-  it("never throw and never lose a line's number", () => {
+  it("never make the parser throw, and each entry has a valid line number", () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom("a", "=", ":", " ", "\\", "\n", "#", "u", "0") }), (text) => {
         for (const { line } of parseProperties(text)) assert.ok(line >= 1 && line <= text.split("\n").length);
@@ -74,8 +74,8 @@ describe("properties", () => {
   });
 });
 
-describe("defaults", () => {
-  it("are ZooKeeper's", () => {
+describe("zoo.cfg", () => {
+  it("has ZooKeeper's defaults", () => {
     const config = parseZooConfig(minimal, "zoo.cfg");
     const parse = (line: string) => parseZooConfig(`${minimal}${line}`, "zoo.cfg").commitLogCount;
     assert.equal(config.tickTimeMs, 3000);
@@ -93,7 +93,7 @@ describe("defaults", () => {
     assert.ok(Object.isFrozen(config));
   });
 
-  it("give the tutorial's three servers their places", () => {
+  it("yields the addresses and ports of the tutorial's three servers", () => {
     const config = parseZooConfig(
       `tickTime=2000\n${ensemble}${[1, 2, 3].map((n) => `server.${n}=127.0.0.1:800${n}:900${n}`).join("\n")}`,
       "zoo.cfg",
@@ -110,7 +110,7 @@ describe("defaults", () => {
     assert.equal(config.connectToLearnerMasterLimit, 10);
   });
 
-  it("lets in this machine alone when the servers stand on one machine, and the network when the file says so or nothing", () => {
+  it("binds the client port to loopback for an all-local ensemble, else to the given or all addresses", () => {
     const hostOf = (lines: string, id = 2) => clientHostOf(parseZooConfig(`${ensemble}${lines}`, "zoo.cfg"), id);
     const servers = (...hosts: string[]) =>
       hosts.map((host, index) => `server.${index + 1}=${host}:1${index}:2${index}\n`);
@@ -123,7 +123,7 @@ describe("defaults", () => {
     assert.equal(hostOf("", 0), null);
   });
 
-  it("make one server line standalone, unless standalone is switched off", () => {
+  it("with one server line means standalone, unless standaloneEnabled is false", () => {
     assert.equal(isEnsemble(parseZooConfig(`${minimal}server.1=a:1:2`, "zoo.cfg")), false);
     assert.equal(isEnsemble(parseZooConfig(`${ensemble}standaloneEnabled=false\nserver.1=a:1:2`, "zoo.cfg")), true);
   });
@@ -147,7 +147,8 @@ describe("a server line", () => {
   });
 
   for (const line of ["a", "a:1", "a:x:2", "a:1:70000", ":1:2", "a:1:2:king", "a:1:2;x", "[::1:1:2", "a:1:2|b:3:4"]) {
-    it(`refuses ${line}`, () => assert.equal(refusal(`${ensemble}server.1=${line}`).code, "SL-ZK-CONFIG-SERVER"));
+    it(`is rejected if it is ${line}`, () =>
+      assert.equal(refusal(`${ensemble}server.1=${line}`).code, "SL-ZK-CONFIG-SERVER"));
   }
 
   it("may not share a port with another one on the same host", () => {
@@ -156,7 +157,7 @@ describe("a server line", () => {
   });
 });
 
-it("takes the last of two lines with the same key, and warns of it", () => {
+it("the last of two zoo.cfg lines with the same key wins, with a warning", () => {
   const { clientPort, warnings } = parseZooConfig(`${minimal}clientPort=2182`, "zoo.cfg");
   assert.equal(clientPort, 2182);
   assert.deepEqual(warnings, [
@@ -164,7 +165,7 @@ it("takes the last of two lines with the same key, and warns of it", () => {
   ]);
 });
 
-describe("what is wrong with it", () => {
+describe("the validation of zoo.cfg", () => {
   for (const [text, code, words] of [
     ["clientPort=2181", "SL-ZK-CONFIG-MISSING", /dataDir/],
     ["dataDir=/d", "SL-ZK-CONFIG-MISSING", /clientPort/],
@@ -181,14 +182,14 @@ describe("what is wrong with it", () => {
     [`${minimal}minSessionTimeout=9000\nmaxSessionTimeout=5000`, "SL-ZK-CONFIG-VALUE", /9000 is above/],
     [`${ensemble}server.1=a:1:2:observer\nserver.2=b:1:2:observer`, "SL-ZK-CONFIG-VALUE", /observer/],
   ] as const) {
-    it(`is said: ${JSON.stringify(text.slice(-40))}`, () => {
+    it(`reports the error in ${JSON.stringify(text.slice(-40))}`, () => {
       const error = refusal(text);
       assert.equal(error.code, code);
       assert.match(error.message, words);
     });
   }
 
-  it("names the key that was meant", () => {
+  it("suggests the intended key for a typo", () => {
     assert.match(refusal(`${minimal}tikTime=2000`).hint, /did you mean tickTime/);
     assert.match(refusal(`${minimal}clientport=2000`).hint, /did you mean clientPort/);
   });
@@ -198,13 +199,13 @@ describe("what is wrong with it", () => {
   });
 });
 
-describe("every known key", () => {
-  it("has exactly one answer", () => {
+describe("a known zoo.cfg key", () => {
+  it("is exactly one of honoured, without effect, or refused", () => {
     const all = [...honouredKeys, ...Object.keys(keysWithoutEffect), ...Object.keys(refusedKeys)];
     assert.equal(new Set(all).size, all.length);
   });
 
-  it("of ZooKeeper 3.8's guide and sources has an answer", () => {
+  it("exists for every key in ZooKeeper 3.8's guide and sources", () => {
     const documented = readFileSync(new URL("./fixtures/documented-keys.txt", import.meta.url), "utf8")
       .trim()
       .split("\n");
@@ -230,7 +231,7 @@ describe("every known key", () => {
     assert.equal(parseZooConfig(text, "zoo.cfg").warnings.length, Object.keys(keysWithoutEffect).length);
   });
 
-  it("choose between the metrics providers that there are", () => {
+  it("under metricsProvider selects the default or the Prometheus provider, and rejects others", () => {
     const metrics = (lines: string) => parseZooConfig(minimal + lines, "zoo.cfg").metrics;
     const provider = "metricsProvider.className=org.apache.zookeeper.metrics.";
     assert.equal(metrics(""), null);
@@ -246,7 +247,7 @@ describe("every known key", () => {
     assert.match(refusal(`${minimal}metricsProvider.httpport=1`).hint, /did you mean metricsProvider\.httpPort/);
   });
 
-  it("may be written with or without zookeeper. before it", () => {
+  it("may be written with or without the zookeeper. prefix", () => {
     assert.equal(parseZooConfig(`${minimal}zookeeper.snapCount=500`, "zoo.cfg").snapCount, 500);
     assert.deepEqual(
       [...parseZooConfig(`${minimal}4lw.commands.whitelist=stat, ruok`, "zoo.cfg").fourLetterWords],

@@ -15,19 +15,19 @@ function treeOf(...proposals: readonly Proposal[]): DataTree {
   return tree;
 }
 
-describe("stats", () => {
-  it("has ZooKeeper's own nodes from the start, and only those", () => {
+describe("the data tree", () => {
+  it("starts with ZooKeeper's own znodes, and only those", () => {
     assert.deepEqual([...new DataTree().nodes.keys()], ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"]);
   });
 
-  it("adds those that a snapshot of an old server lacks", () => {
+  it("adds ZooKeeper's own znodes if an old snapshot lacks them", () => {
     const tree = new DataTree();
     tree.clear();
     tree.finishSnapshot();
     assert.deepEqual([...tree.nodes.keys()].sort(), [...new DataTree().nodes.keys()].sort());
   });
 
-  it("moves cversion by creates and deletes, pzxid by both", () => {
+  it("advances a parent's cversion and pzxid on each create and delete of a child", () => {
     const tree = treeOf(
       proposalOf(1, createTxn("/a")),
       proposalOf(2, createTxn("/a/b")),
@@ -51,7 +51,7 @@ describe("stats", () => {
     assert.equal(tree.get("/null")?.stat().dataLength, 0);
   });
 
-  it("hides the owner marks of containers and TTL nodes from clients", () => {
+  it("hides the ephemeralOwner of containers and TTL znodes from clients", () => {
     const base = createTxn("/x");
     assert.equal(base.kind, "create");
     const tree = treeOf(
@@ -79,7 +79,7 @@ describe("stats", () => {
 });
 
 describe("a multi with an error in it", () => {
-  it("applies nothing and tells the culprit from those before and after", () => {
+  it("applies nothing, and gives the failed operation and those before and after it different codes", () => {
     const tree = treeOf(proposalOf(1, createTxn("/a")));
     const error = (code: number) => ({ kind: "error", type: opCode.error, error: code }) as const;
     const result = tree.apply(
@@ -98,7 +98,7 @@ describe("a multi with an error in it", () => {
 });
 
 describe("quotas", () => {
-  it("keeps count and bytes of a limited subtree", () => {
+  it("track the count and bytes of a limited subtree", () => {
     const tree = treeOf(
       proposalOf(1, createTxn("/a", { data: "12345" })),
       proposalOf(2, createTxn("/zookeeper/quota/a")),
@@ -114,7 +114,7 @@ describe("quotas", () => {
     assert.equal(stats(), "count=1,bytes=5");
   });
 
-  it("are numbers, whatever text is read", () => {
+  it("parse to finite numbers from any text", () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         assertEvery(Object.values(parseQuota(text)), Number.isFinite, text);

@@ -111,8 +111,8 @@ function writtenByApache(tree: DataTree, between: () => void): DataTree {
 
 const choices = fc.array(fc.tuple(fc.nat(5), fc.nat(1000), fc.integer({ min: 1, max: 3 })), { maxLength: 60 });
 
-describe("an image", () => {
-  it("gives back the tree, in pieces of any size", () => {
+describe("a snapshot", () => {
+  it("restores the tree and sessions, from chunks of any size", () => {
     fc.assert(
       fc.property(choices, fc.integer({ min: 1, max: 300 }), (steps, pieceBytes) => {
         const tree = treeOf(...history(steps));
@@ -132,7 +132,7 @@ describe("an image", () => {
   });
 });
 
-describe("a fuzzy image", () => {
+describe("a fuzzy snapshot", () => {
   for (const writer of ["us", "Apache"] as const) {
     it(`written by ${writer} ends in the same tree when the transactions are replayed`, () => {
       fc.assert(
@@ -157,7 +157,7 @@ describe("a fuzzy image", () => {
     });
   }
 
-  it("may hold a parent made anew with its child, before the old parent's delete is replayed", () => {
+  it("replays correctly if it has a re-created parent and child before the old parent's delete", () => {
     const before = [proposalOf(1, createTxn("/a", { cversion: 1 }))];
     const during = [
       proposalOf(2, deleteTxn("/a")),
@@ -177,7 +177,7 @@ describe("a fuzzy image", () => {
     assert.deepEqual(pictureOf(image), pictureOf(tree));
   });
 
-  it("written by us holds no path twice", () => {
+  it("written by storm-lab has no path twice", () => {
     const tree = treeOf(proposalOf(1, createTxn("/a")), proposalOf(2, createTxn("/b")));
     let left = [
       proposalOf(3, deleteTxn("/a")),

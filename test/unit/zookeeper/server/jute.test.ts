@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { JuteError, JuteReader, JuteUnderflow, JuteWriter } from "../../../../src/wire/zookeeper/index.ts";
 
 describe("jute", () => {
-  it("reads back every kind of value", () => {
+  it("round-trips every kind of value", () => {
     const text = fc.string({ unit: "grapheme" });
     fc.assert(
       fc.property(
@@ -36,7 +36,7 @@ describe("jute", () => {
     );
   });
 
-  it("writes longs and numbers alike", () => {
+  it("encodes a bigint and the same number identically", () => {
     fc.assert(
       fc.property(fc.maxSafeInteger(), (number) => {
         assert.deepEqual(new JuteWriter().number(number).take(), new JuteWriter().long(BigInt(number)).take());
@@ -44,7 +44,7 @@ describe("jute", () => {
     );
   });
 
-  it("never reads past its bytes, whatever they are", () => {
+  it("never reads past the end of its input, whatever the bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), fc.array(fc.nat(7), { maxLength: 12 }), (bytes, steps) => {
         const reader = new JuteReader(Buffer.from(bytes), 0, 1024);
@@ -76,7 +76,7 @@ describe("jute", () => {
     assert.throws(() => new JuteReader(new JuteWriter().long(2n ** 60n).take()).number(), /out of range/);
   });
 
-  it("gives copies that the packet's buffer cannot change", () => {
+  it("returns buffers as copies that share no memory with the packet", () => {
     const bytes = new JuteWriter().buffer(Buffer.from("abc")).take();
     const copy = new JuteReader(bytes).buffer();
     bytes.fill(0);

@@ -19,7 +19,7 @@ describe("the manual of the server", () => {
     assert.deepEqual(listed.filter((key) => !key.startsWith("server.N")).sort(), [...honouredKeys].sort());
   });
 
-  it("gives the server's own reason for each key that is idle or refused", () => {
+  it("gives the server's own reason for each key that has no effect or is refused", () => {
     const rows = [
       ...Object.entries(keysWithoutEffect).map(([key, why]) => `| \`${key}\` | ${why} |`),
       ...prefixesWithoutEffect.map(([prefix, why]) => `| \`${prefix}*\` | ${why} |`),

@@ -19,7 +19,7 @@ function treeWithBoth(): DataTree {
   return tree;
 }
 
-describe("what may go", () => {
+describe("a znode that the reaper may delete", () => {
   it("is a container that had a child and has none", () => {
     const tree = treeWithBoth();
     assert.deepEqual([...reapable(tree, 2000)], [], "it never had a child");
@@ -29,7 +29,7 @@ describe("what may go", () => {
     assert.deepEqual([...reapable(tree, 2000)], ["/c"]);
   });
 
-  it("is a TTL node without children that nobody changed for its time", () => {
+  it("is a TTL znode without children that was not modified within its TTL", () => {
     const tree = treeWithBoth();
     assert.deepEqual([...reapable(tree, 6002)], []);
     assert.deepEqual([...reapable(tree, 6003)], ["/t"]);
@@ -41,7 +41,7 @@ describe("what may go", () => {
 });
 
 describe("the reaper", () => {
-  it("asks for each at every check, never for more than it may", async () => {
+  it("requests deletions at each check, within its rate limit, until it is cancelled", async () => {
     const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
     const { runtime } = world.start({ host: "zk" });
     const tree = new DataTree();

@@ -59,7 +59,7 @@ function errorOf(txn: Txn): number {
 }
 
 describe("create", () => {
-  it("names sequence nodes by the creates below the parent, outstanding ones and plain ones included", () => {
+  it("numbers sequential znodes by all creates under the parent, including outstanding and plain ones", () => {
     const world = new World();
     world.create("/a");
     world.create("/a/plain");
@@ -89,7 +89,7 @@ describe("create", () => {
     ["/a..b", errorCode.ok],
     ["/日本語", errorCode.ok],
   ] as const) {
-    it(`answers ${error} to the path ${JSON.stringify(path)}`, () => {
+    it(`returns code ${error} for the path ${JSON.stringify(path)}`, () => {
       const world = new World();
       world.create("/a");
       assert.equal(errorOf(world.create(path)), error);
@@ -102,7 +102,7 @@ describe("create", () => {
     assert.equal(errorOf(world.create("/e/child")), errorCode.noChildrenForEphemerals);
   });
 
-  it("checks the access list before it looks for the parent", () => {
+  it("validates the ACL before it looks for the parent", () => {
     const world = new World();
     assert.equal(errorOf(world.create("/missing/child", { acl: [] })), errorCode.invalidAcl);
     assert.equal(
@@ -124,7 +124,7 @@ describe("create", () => {
     assert.equal(errorOf(world.create("/a/c")), errorCode.noAuth);
   });
 
-  it("takes TTLs only with extended types, only with the modes for them, and only in their range", () => {
+  it("accepts a TTL only with extended types, in a TTL mode, and within range", () => {
     const flags = createMode.persistentWithTtl;
     const ttl = (world: World, ttlMs: number, mode: number = flags) =>
       errorOf(world.prepare(opCode.createTtl, createBody(`/t${world.zxid}`, { flags: mode, ttlMs })));
@@ -139,7 +139,7 @@ describe("create", () => {
 });
 
 describe("versions", () => {
-  it("are judged by what is outstanding", () => {
+  it("are checked against outstanding changes", () => {
     const world = new World();
     world.create("/a");
     assert.deepEqual(world.prepare(opCode.setData, setDataBody("/a", "1", 0)).kind, "setData");
@@ -151,7 +151,7 @@ describe("versions", () => {
     assert.equal(errorOf(world.prepare(opCode.setData, setDataBody("/a", "4"))), errorCode.noNode);
   });
 
-  it("of the list are counted apart from those of the data", () => {
+  it("of the ACL are counted separately from those of the data", () => {
     const world = new World();
     world.create("/a");
     const body = new JuteWriter().ustring("/a");
@@ -181,7 +181,7 @@ describe("delete", () => {
 });
 
 describe("sessions", () => {
-  it("that are closing or move are refused", () => {
+  it("that are closing, unknown or moved have their requests rejected", () => {
     const world = new World();
     const [here, there] = [{}, {}];
     assert.equal(errorOf(world.create("/a", {}, { owner: here })), errorCode.ok);
@@ -191,7 +191,7 @@ describe("sessions", () => {
     assert.equal(errorOf(world.create("/d", {}, { sessionId: 99n })), errorCode.sessionExpired);
   });
 
-  it("close with every ephemeral, those outstanding too", () => {
+  it("delete all their ephemeral znodes on close, including outstanding ones", () => {
     const world = new World();
     const flags = createMode.ephemeral;
     world.create("/e1", { flags });
@@ -207,7 +207,7 @@ describe("sessions", () => {
 });
 
 describe("multi", () => {
-  it("sees its own earlier parts", () => {
+  it("sees the effects of its own earlier operations", () => {
     const world = new World();
     const txn = world.prepare(
       opCode.multi,
@@ -226,7 +226,7 @@ describe("multi", () => {
     ]);
   });
 
-  it("rolls back what a failing one had changed, and nothing older", () => {
+  it("rolls back its own changes on failure, and keeps earlier outstanding ones", () => {
     const world = new World();
     world.create("/kept");
     const txn = world.prepare(
@@ -250,7 +250,7 @@ describe("multi", () => {
 });
 
 describe("quotas", () => {
-  it("refuse beyond a hard limit when they are enforced", () => {
+  it("reject writes beyond a hard limit when they are enforced", () => {
     const world = new World({ enforceQuota: true });
     for (const path of ["/q", "/zookeeper/quota/q"]) world.create(path);
     const data = "count=-1,bytes=-1;byteHardLimit=10;countHardLimit=3";
@@ -314,7 +314,7 @@ describe("outstanding records", () => {
     return world.prepare(opCode.multi, multiBody(parts), { sessionId });
   }
 
-  it("give the same answers as an applied tree would", () => {
+  it("give the same results as an applied tree would", () => {
     fc.assert(
       fc.property(
         fc.array(step, { maxLength: 40 }),

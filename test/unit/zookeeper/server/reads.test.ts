@@ -22,7 +22,7 @@ function multiRead(settings: string, times: number): number {
 }
 
 describe("a multiRead", () => {
-  it("has a bound for its operations, and one for its answer", () => {
+  it("is rejected beyond multiRead.maxOps or multiRead.maxResponseBytes", () => {
     assert.equal(multiRead("", 4), errorCode.ok);
     assert.equal(multiRead("multiRead.maxOps=3", 3), errorCode.ok);
     assert.equal(multiRead("multiRead.maxOps=3", 4), errorCode.badArguments);

@@ -30,8 +30,8 @@ async function tenTransactions(): Promise<Disk> {
   return disk;
 }
 
-describe("an empty folder", () => {
-  it("gets its first snapshot before anything else", async () => {
+describe("an empty data folder", () => {
+  it("gets snapshot.0 when it is first opened", async () => {
     const disk = new Disk();
     await disk.open();
     assert.deepEqual(await disk.names(snapshots), ["snapshot.0"]);
@@ -40,7 +40,7 @@ describe("an empty folder", () => {
 });
 
 describe("a restart", () => {
-  it("finds every transaction, sessions included", async () => {
+  it("restores every transaction, sessions included", async () => {
     const disk = new Disk();
     const database = await disk.open();
     const session = proposalOf(1, { kind: "createSession", type: opCode.createSession, timeoutMs: 9000 }, 5n);
@@ -56,7 +56,7 @@ describe("a restart", () => {
     assert.deepEqual([again.committed.minZxid, again.committed.maxZxid], [1, 10]);
   });
 
-  it("reads the newest snapshot that is whole, and the logs behind it", async () => {
+  it("loads the newest intact snapshot, and replays the logs after it", async () => {
     const disk = new Disk();
     const database = await disk.open();
     await disk.write(database, 1, 4);
@@ -78,7 +78,7 @@ describe("a restart", () => {
     assert.equal([...again.tree.nodes.keys()].filter((path) => /^\/n\d/.test(path)).length, 10);
   });
 
-  it("takes a snapshot by itself between half and all of snapCount", async () => {
+  it("restores everything after automatic snapshots, taken every half to full snapCount", async () => {
     const disk = new Disk();
     const database = await disk.open({ snapCount: 20 });
     await disk.write(database, 1, 60);
@@ -96,7 +96,7 @@ describe("a restart", () => {
 });
 
 describe("a torn last write", () => {
-  it("is cut, wherever it was torn, and the next start goes on behind it", async () => {
+  it("is truncated wherever it was torn, and the log continues after it", async () => {
     const original = await (await tenTransactions()).bytes(`${logs}/log.1`);
     const lastLength = original.length / 10;
     for (let cut = 1; cut < lastLength; cut += 7) {
@@ -110,7 +110,7 @@ describe("a torn last write", () => {
     }
   });
 
-  it("may have left any sectors of what was not synced, in any order", async () => {
+  it("loses no synced transaction, whichever unsynced sectors reached the disk", async () => {
     for (let seed = 1; seed <= 60; seed++) {
       const disk = new Disk(seed);
       const database = await disk.open();
@@ -137,7 +137,7 @@ describe("a torn last write", () => {
     }
   });
 
-  it("of the padding that Apache writes is no tear at all", async () => {
+  it("is not confused with the zero padding that Apache writes", async () => {
     const disk = await tenTransactions();
     const path = `${logs}/log.1`;
     await disk.replace(path, Buffer.concat([await disk.bytes(path), Buffer.alloc(2_000_000)]));
@@ -147,7 +147,7 @@ describe("a torn last write", () => {
 });
 
 describe("damage", () => {
-  it("to an acknowledged transaction stops the start and changes nothing, at every byte of it", async () => {
+  it("to any byte of an acknowledged transaction prevents the start, and leaves the log unchanged", async () => {
     const disk = await tenTransactions();
     const path = `${logs}/log.1`;
     const original = await disk.bytes(path);
@@ -164,7 +164,7 @@ describe("damage", () => {
     assert.equal((await disk.open()).lastProcessedZxid, 10);
   });
 
-  it("is also a missing file between two others", async () => {
+  it("by a missing log file between two others prevents the start", async () => {
     const disk = new Disk();
     const database = await disk.open();
     for (const first of [1, 4, 7]) {
@@ -178,7 +178,7 @@ describe("damage", () => {
     assert.equal(await refusalOf(disk.open()), "SL-ZK-LOG-DAMAGED");
   });
 
-  it("to every snapshot is said, unless a start without one is asked for", async () => {
+  it("to every snapshot prevents the start; only missing ones can be overridden by an option", async () => {
     const disk = await tenTransactions();
     await disk.replace(`${snapshots}/snapshot.0`, Buffer.from("nonsense"));
     assert.equal(await refusalOf(disk.open()), "SL-ZK-NO-SNAPSHOT");
@@ -189,8 +189,8 @@ describe("damage", () => {
   });
 });
 
-describe("a folder that was changed in zoo.cfg", () => {
-  it("is noticed before transactions are forgotten", async () => {
+describe("a data or log folder that was changed in zoo.cfg", () => {
+  it("prevents the start with SL-ZK-FOLDERS instead of losing transactions", async () => {
     const disk = new Disk();
     const database = await disk.open({ dataLogDir: "/data" });
     await disk.write(database, 1, 5);
@@ -208,7 +208,7 @@ describe("a folder that was changed in zoo.cfg", () => {
 });
 
 describe("the epochs", () => {
-  it("survive a crash once they are set, and must fit each other", async () => {
+  it("survive a crash once set, and an accepted epoch below the current one prevents the start", async () => {
     const disk = new Disk(3);
     const database = await disk.open();
     await disk.run(database.epochs.setAccepted(7));
@@ -222,7 +222,7 @@ describe("the epochs", () => {
 });
 
 describe("TRUNC", () => {
-  it("forgets what comes after, in memory and on disk", async () => {
+  it("removes later transactions, in memory and on disk", async () => {
     const disk = new Disk();
     const database = await disk.open();
     await disk.write(database, 1, 4);
@@ -238,7 +238,7 @@ describe("TRUNC", () => {
     assert.equal(again.tree.get("/n7"), undefined);
   });
 
-  it("removes a snapshot that already held it", async () => {
+  it("removes a snapshot that contains truncated transactions", async () => {
     const disk = new Disk();
     const database = await disk.open();
     await disk.write(database, 1, 4);
@@ -250,7 +250,7 @@ describe("TRUNC", () => {
 });
 
 describe("SNAP", () => {
-  it("replaces everything, and a later start finds only that", async () => {
+  it("replaces the whole state, and the old one does not return after a restart", async () => {
     const source = new Disk(1);
     const from = await source.open();
     await source.write(from, 1, 20);
@@ -271,7 +271,7 @@ describe("SNAP", () => {
   });
 });
 
-describe("committedFromLog", () => {
+describe("reading committed proposals from the log", () => {
   async function zxids(proposals: AsyncIterable<Proposal> | null): Promise<number[] | null> {
     if (proposals === null) return null;
     const found: number[] = [];
@@ -279,7 +279,7 @@ describe("committedFromLog", () => {
     return found;
   }
 
-  it("starts at or before the zxid, ends with what is committed, and knows its limits", async () => {
+  it("yields those from a zxid to the last commit, or null if they are too old or too large", async () => {
     const disk = new Disk();
     const database = await disk.open();
     await disk.write(database, 1, 3);
@@ -324,7 +324,7 @@ describe("purge", () => {
 });
 
 describe("a full disk", () => {
-  it("is said, and what was synced before is there after space was made", async () => {
+  it("throws SL-ZK-DISK-FULL, and synced transactions are restored once space is freed", async () => {
     const disk = new Disk(1, 120 * 4096);
     const database = await disk.open();
     await disk.run(disk.runtime.fs.writeFile("/data/other-files", Buffer.alloc(60 * 4096)));

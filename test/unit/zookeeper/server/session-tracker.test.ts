@@ -12,8 +12,8 @@ import {
   sessionPassword,
 } from "../../../../src/zookeeper/server/requests/session-tracker.ts";
 
-describe("expiry", () => {
-  it("comes at the first tick after the timeout, for a whole bucket at once", () => {
+describe("session expiry", () => {
+  it("happens at the first tick after the timeout, for a whole bucket at once", () => {
     const tracker = new SessionTracker(2000, 0);
     tracker.track(1n, 4000, 100);
     tracker.track(2n, 4000, 1900);
@@ -59,7 +59,7 @@ describe("expiry", () => {
     );
   });
 
-  it("is not shortened by a late report of an old sign of life", () => {
+  it("is not brought forward by a late report of an old touch", () => {
     const tracker = new SessionTracker(1000, 0);
     tracker.track(1n, 5000, 10_000);
     tracker.touch(1n, 5000, 2000);
@@ -67,8 +67,8 @@ describe("expiry", () => {
   });
 });
 
-describe("owners", () => {
-  it("are the first server that asks, until the session moves", () => {
+describe("a session's owner", () => {
+  it("is the first server that uses it, until the session moves", () => {
     const [one, other] = [{}, {}];
     const tracker = new SessionTracker(1000, 0);
     tracker.track(1n, 5000, 0);
@@ -85,14 +85,14 @@ describe("owners", () => {
   });
 });
 
-describe("ids and passwords", () => {
-  it("are what Java computes", () => {
+describe("session ids and passwords", () => {
+  it("match Java's: a password is derived from its id in the same way", () => {
     assert.equal(sessionPassword(0x100000000000000n).toString("hex"), "f22acd4a97e69d6d20a49bb638eadb38");
     assert.equal(sessionPassword(0x200001234560000n).toString("hex"), "28dca4e895de729d466f3f4d668d25c0");
     assert.equal(sessionPassword(1n).toString("hex"), "054cc74a37327db215e702e20c73f005");
   });
 
-  it("carry the server in the top byte, signed where Java's are", () => {
+  it("have the server id in the id's top byte, signed as in Java", () => {
     assert.equal(BigInt.asUintN(64, firstSessionId(3, 1_795_460_947_988)) >> 56n, 3n);
     assert.ok(firstSessionId(200, 1_795_460_947_988) < 0n);
     assert.notEqual(firstSessionId(1, 1_795_460_947_988), firstSessionId(1, 1_795_460_947_989));

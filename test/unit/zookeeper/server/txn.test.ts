@@ -65,12 +65,12 @@ const goldens: readonly Golden[] = [
   },
 ];
 
-describe("transactions", () => {
+describe("the transaction codec", () => {
   for (const { name, header, txn, bytes } of goldens) {
     it(`writes ${name} as Apache does`, () => {
       assert.equal(encodeProposal(header, txn).bytes.toString("hex"), hex(bytes).toString("hex"));
     });
-    it(`reads ${name}, with a digest behind it or without`, () => {
+    it(`reads ${name}, with or without a trailing digest`, () => {
       for (const digest of ["", "00000002 0000000051c6d660"]) {
         const whole = hex(bytes + digest);
         const proposal = decodeProposal(whole);
@@ -95,7 +95,7 @@ describe("transactions", () => {
     assert.equal(entry.toString("hex"), hex(`00000000b60909b4 00000030 ${bytes.toString("hex")} 42`).toString("hex"));
   });
 
-  it("reads back what it writes, for every kind", () => {
+  it("round-trips every kind of transaction", () => {
     fc.assert(
       fc.property(anyTxn(), fc.nat(), (txn, counter) => {
         const header = { clientId: -5n, cxid: 3, zxid: 2 ** 33 + counter, timeMs: 7, type: txn.type };

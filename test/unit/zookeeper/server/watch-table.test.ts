@@ -36,7 +36,7 @@ function setUp() {
 }
 
 describe("one-shot watches", () => {
-  it("tell of a creation to data watchers of the node and child watchers of the parent", () => {
+  it("fire once on a create, for data watchers of the znode and child watchers of the parent", () => {
     const { watches, apply, one, two } = setUp();
     watches.addData("/a", one);
     watches.addChild("/", two);
@@ -47,7 +47,7 @@ describe("one-shot watches", () => {
     assert.deepEqual([one.take(), two.take()], [[], []], "each fires once");
   });
 
-  it("tell of a deletion once to who watches both data and children", () => {
+  it("fire only once on a delete for a watcher of both data and children", () => {
     const { watches, apply, one, two } = setUp();
     apply(createTxn("/a"));
     watches.addData("/a", one);
@@ -60,7 +60,7 @@ describe("one-shot watches", () => {
     assert.equal(watches.count, 0);
   });
 
-  it("tell of changed data, and of nothing else, to data watchers", () => {
+  it("on data fire for a data change, but not for a new child", () => {
     const { watches, apply, one, two } = setUp();
     apply(createTxn("/a"));
     watches.addData("/a", one);
@@ -73,7 +73,7 @@ describe("one-shot watches", () => {
 });
 
 describe("persistent watches", () => {
-  it("stay, and hear of data and children", () => {
+  it("fire repeatedly, for changes of data and of children", () => {
     const { watches, apply, one } = setUp();
     watches.addPersistent("/a", one, false);
     apply(createTxn("/a"));
@@ -102,7 +102,7 @@ describe("persistent watches", () => {
     assert.deepEqual(one.take(), ["created /z"]);
   });
 
-  it("survive a one-shot watch on the same path, and both together tell once", () => {
+  it("survive a one-shot watch on the same path, and overlapping watches fire only once", () => {
     const { watches, apply, one } = setUp();
     apply(createTxn("/a"));
     watches.addPersistent("/a", one, false);
@@ -114,8 +114,8 @@ describe("persistent watches", () => {
   });
 });
 
-describe("a client that comes back", () => {
-  it("is told at once what changed since, and watches the rest again", () => {
+describe("a client that reconnects", () => {
+  it("gets events at once for what changed meanwhile, and its other watches are restored", () => {
     const { tree, watches, apply, one } = setUp();
     for (const path of ["/same", "/changed", "/gone", "/parent", "/quiet"]) apply(createTxn(path));
     const relativeZxid = 5;
@@ -146,8 +146,8 @@ describe("a client that comes back", () => {
   });
 });
 
-describe("removal", () => {
-  it("takes one kind, all kinds, or all of a connection", () => {
+describe("removing watches", () => {
+  it("works for one kind, for all kinds, or for a whole connection", () => {
     const { watches, one, two } = setUp();
     for (const watcher of [one, two]) {
       watches.addData("/a", watcher);
