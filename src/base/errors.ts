@@ -54,17 +54,26 @@ export interface ErrorParts {
  * });
  */
 export class StormLabError extends Error {
+  /** The same for all errors of storm-lab. Use `code` to tell them apart. */
   override readonly name = "StormLabError";
+  /** The stable code, such as `SL-CONF-VALUE`. docs/errors.md explains each. */
   readonly code: string;
+  /** The usual cause, in English. */
   readonly why: string;
+  /** What to try, in English. */
   readonly hint: string;
+  /** The exit code of a command that ends with this error. Default: 1. */
   readonly exitCode: ExitCode;
+  /** True: the same call may succeed later without a change. Default: false. */
   readonly retriable: boolean;
+  /** Values for code that handles the error. Default: none. */
   readonly details: Readonly<Record<string, string>>;
+  /** The stack frames of the user's code that led to the error. Default: none. */
   readonly trace: readonly string[];
   /** The texts in every language in which they were given. */
   readonly words: Pick<ErrorParts, "what" | "why" | "hint">;
 
+  /** Makes an error from its code, what happened, why, and what to try. */
   constructor(parts: ErrorParts) {
     super(inEnglish(parts.what), parts.cause === undefined ? undefined : { cause: parts.cause });
     const { what, why, hint } = parts;

@@ -22,6 +22,7 @@ export interface DRPCClientOptions {
 
 /** How one call waits. Default: as its client. */
 export interface ExecuteOptions {
+  /** The milliseconds that the call may take with all its attempts. Default: the client's `timeoutMs`. */
   readonly timeoutMs?: number;
   /** Gives the call up: it rejects with SL-RPC-ABORTED. */
   readonly signal?: AbortSignal;
@@ -29,7 +30,9 @@ export interface ExecuteOptions {
 
 /** Where a DRPC server listens. Default port of Storm: 3772. */
 export interface DRPCServerAddress {
+  /** The server's host name or IP address. */
   readonly host: string;
+  /** The server's `drpc.port`, usually 3772. */
   readonly port: number;
 }
 
@@ -112,6 +115,7 @@ export class DRPCClient implements AsyncDisposable {
     await Promise.all(connections.map((each) => each.then((connection) => connection.close()).catch(() => {})));
   }
 
+  /** Calls `close` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

@@ -74,6 +74,7 @@ export class FileSpout extends BaseRichSpout {
     return declarer.declare(["line", "file"]);
   }
 
+  /** Loads the saved offsets, and begins to follow this task's share of the files. */
   override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = systemContext(context);
     this.collector = collector;
@@ -108,12 +109,14 @@ export class FileSpout extends BaseRichSpout {
     }
   }
 
+  /** Marks the line as processed, so that the saved offset can move past it. */
   override ack(messageId: unknown): void {
     const emitted = messageId as Emitted;
     this.unacked.ack(emitted);
     emitted.file.acked.add(emitted.line.from, emitted.line.to);
   }
 
+  /** Emits the line again after a delay. */
   override fail(messageId: unknown): void {
     const emitted = messageId as Emitted;
     this.backoff.schedule(++emitted.failures, () => {
@@ -122,6 +125,7 @@ export class FileSpout extends BaseRichSpout {
     });
   }
 
+  /** Stops following the files. */
   override close(): Promise<void> {
     this.backoff.cancel();
     return this.files.close();

@@ -20,6 +20,7 @@ import { Unacked } from "./unacked.ts";
 export interface KafkaSpoutConfig {
   /** One or more brokers, `host:port` separated by commas. They know the others. */
   readonly bootstrapServers: string;
+  /** The names of the topics to read. The spout throws SL-KAFKA-TOPIC if none of them exists. */
   readonly topics: readonly string[];
   /** Kafka remembers the progress under this name. No other consumer may use the group. */
   readonly groupId: string;
@@ -69,6 +70,7 @@ export class KafkaSpout extends BaseRichSpout {
   private backoff!: RetryBackoff;
   private readonly unacked = new Unacked<Emitted>();
 
+  /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
   constructor(config: KafkaSpoutConfig) {
     super();
     checkOption("isolationLevel", config.isolationLevel, ["read_uncommitted", "read_committed"]);
@@ -83,6 +85,7 @@ export class KafkaSpout extends BaseRichSpout {
     return declarer.declare(["topic", "partition", "offset", "key", "value"]);
   }
 
+  /** Returns the conf keys by which the spout's lag is looked up. */
   getComponentConfiguration(): Conf {
     return lagConf(this.config);
   }
@@ -128,6 +131,7 @@ export class KafkaSpout extends BaseRichSpout {
     }
   }
 
+  /** Marks the record as processed, so that the committed offset can move past it. */
   override ack(messageId: unknown): void {
     const emitted = messageId as Emitted;
     this.unacked.ack(emitted);
@@ -135,6 +139,7 @@ export class KafkaSpout extends BaseRichSpout {
     source.acked.add(from, to);
   }
 
+  /** Emits the record again after a delay. */
   override fail(messageId: unknown): void {
     const emitted = messageId as Emitted;
     this.backoff.schedule(++emitted.failures, () => {
@@ -143,6 +148,7 @@ export class KafkaSpout extends BaseRichSpout {
     });
   }
 
+  /** Stops reading from Kafka. */
   override close(): Promise<void> {
     return this.stop();
   }

@@ -17,9 +17,12 @@ const withAdditionalKey: ReadonlySet<RedisDataType> = new Set(["HASH", "SORTED_S
  * new RedisDataTypeDescription("HASH", "wordCount");
  */
 export class RedisDataTypeDescription {
+  /** The Redis type that the values are stored in. */
   readonly dataType: RedisDataType;
+  /** The Redis key that holds all entries. `HASH`, `SORTED_SET` and `GEO` need it. Default: empty. */
   readonly additionalKey: string;
 
+  /** `additionalKey` is the Redis key that holds all entries. Throws SL-REDIS-MAPPER if a `HASH`, `SORTED_SET` or `GEO` has none. */
   constructor(dataType: RedisDataType, additionalKey = "") {
     if (additionalKey === "" && withAdditionalKey.has(dataType)) throw withoutAdditionalKey(dataType);
     this.dataType = dataType;
@@ -29,7 +32,9 @@ export class RedisDataTypeDescription {
 
 /** Says which parts of a tuple go where. */
 export interface RedisStoreMapper {
+  /** Returns the Redis type to write, as in storm-redis. */
   getDataTypeDescription(): RedisDataTypeDescription;
+  /** Returns the Redis key; for a `HASH`, `SORTED_SET` or `GEO`, the name of the entry under the additional key. */
   getKeyFromTuple(tuple: Tuple): string;
   /** Returns the value; for a `SORTED_SET` the score, for a `GEO` the text `longitude:latitude`. */
   getValueFromTuple(tuple: Tuple): string;
@@ -55,6 +60,7 @@ export interface RedisStoreMapper {
 export class RedisStoreBolt extends DatabaseWriterBolt {
   private readonly mapper: RedisStoreMapper;
 
+  /** `address` has the form `redis://host:port/0`. `storeMapper` chooses the type, key and value for each tuple. */
   constructor(address: string, storeMapper: RedisStoreMapper) {
     super(address);
     this.mapper = storeMapper;

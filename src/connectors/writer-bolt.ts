@@ -67,6 +67,7 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
     return this.room.promise;
   }
 
+  /** Waits for the writes that are under way, and closes the database. */
   override async cleanup(): Promise<void> {
     await this.writing;
     await this.database.close();

@@ -20,7 +20,14 @@ import { completeWithin } from "./deadline.ts";
 import { InProcessTopology } from "./in-process.ts";
 
 /** A tuple that a mocked spout emits. */
-export type MockedTuple = readonly unknown[] | { readonly stream: string; readonly values: readonly unknown[] };
+export type MockedTuple =
+  | readonly unknown[]
+  | {
+      /** The id of the stream to emit on. A plain list of values goes to `default`. */
+      readonly stream: string;
+      /** One value for each field of the stream. */
+      readonly values: readonly unknown[];
+    };
 
 /** What `completeTopology` emits, and how long it may take. */
 export interface CompleteTopologyOptions {
@@ -29,17 +36,21 @@ export interface CompleteTopologyOptions {
    * Other spouts run as they are.
    */
   readonly mockSources: Readonly<Record<string, readonly MockedTuple[]>>;
+  /** The topology's conf. A key that is not set keeps its default. */
   readonly conf?: ConfLike;
   /** Default: the real world. */
   readonly runtime?: Runtime;
-  /** Default 30,000. */
+  /** The milliseconds that the run may take before SL-DEADLINE is thrown. Default: 30,000. */
   readonly deadlineMs?: number;
 }
 
 /** A tuple that a component has emitted. */
 export interface EmittedTuple {
+  /** The id of the stream. */
   readonly stream: string;
+  /** The id of the task that emitted the tuple. */
   readonly taskId: number;
+  /** The values, in the order of the stream's fields. */
   readonly values: readonly unknown[];
 }
 
@@ -47,6 +58,7 @@ export interface EmittedTuple {
 export interface CompletedTopology {
   /** Returns the tuples that a component has emitted on one stream (default `default`), in order. */
   emitted(componentId: string, stream?: string): readonly EmittedTuple[];
+  /** The counters and published results at the end of the run. */
   readonly report: TopologyReport;
 }
 

@@ -17,12 +17,17 @@ export interface LocalClusterOptions {
 
 /** A submitted topology. */
 export interface LocalTopology {
+  /** The name under which the topology was submitted. */
   readonly name: string;
   /** Works like `LocalCluster.waitForCompletion`. */
   waitForCompletion(deadlineMs?: number): Promise<TopologyReport>;
+  /** Returns the current counters and published results, without waiting. */
   report(): TopologyReport;
+  /** Lets the spouts emit again after `deactivate`. */
   activate(): void;
+  /** Stops the calls of `nextTuple`. Tuples that are under way are still processed. */
   deactivate(): void;
+  /** Stops the topology, like `LocalCluster.killTopology`. Throws SL-TOPOLOGY-UNKNOWN if it is already killed. */
   kill(): Promise<void>;
 }
 
@@ -43,6 +48,7 @@ export class LocalCluster implements AsyncDisposable {
   private readonly overs = new Map<string, () => void>();
   private submitted = 0;
 
+  /** Makes an empty cluster in this process. End it with `shutdown`, or declare it with `await using`. */
   constructor(options: LocalClusterOptions = {}) {
     this.runtime = options.runtime ?? realRuntime({ name: "local", self: { command: [] } });
     this.onError = options.onError ?? ((error) => this.runtime.log.error(errorLine(error)));
@@ -102,10 +108,12 @@ export class LocalCluster implements AsyncDisposable {
     }
   }
 
+  /** Kills all running topologies, one after the other, like Storm's `LocalCluster.shutdown`. */
   async shutdown(): Promise<void> {
     for (const name of [...this.running.keys()]) await this.killTopology(name);
   }
 
+  /** Calls `shutdown` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.shutdown();
   }

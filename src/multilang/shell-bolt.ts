@@ -49,6 +49,7 @@ export class ShellBolt extends BaseRichBolt {
     this.command = plainCommand(command);
   }
 
+  /** The program and its script, as in Storm's `ShellComponent`. */
   get shellCommand(): readonly [string, string] | undefined {
     return asShellComponent(this.command);
   }
@@ -65,6 +66,7 @@ export class ShellBolt extends BaseRichBolt {
     return this;
   }
 
+  /** Starts the process of this task. */
   override async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.context = systemContext(context);
     this.collector = collector;
@@ -92,6 +94,7 @@ export class ShellBolt extends BaseRichBolt {
     return process.busy ?? this.inputs.room ?? undefined;
   }
 
+  /** Ends the process. */
   override async cleanup(): Promise<void> {
     await this.process?.close();
   }

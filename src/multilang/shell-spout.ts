@@ -47,6 +47,7 @@ export class ShellSpout extends BaseRichSpout {
     this.command = plainCommand(command);
   }
 
+  /** The program and its script, as in Storm's `ShellComponent`. */
   get shellCommand(): readonly [string, string] | undefined {
     return asShellComponent(this.command);
   }
@@ -63,6 +64,7 @@ export class ShellSpout extends BaseRichSpout {
     return this;
   }
 
+  /** Starts the process of this task. */
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.collector = collector;
     this.process = await ShellProcess.launch(this.command, systemContext(context), await shellSettings(conf), {
@@ -73,10 +75,12 @@ export class ShellSpout extends BaseRichSpout {
     });
   }
 
+  /** Sends the command `activate` to the process. */
   override activate(): void {
     this.tell("activate", "");
   }
 
+  /** Sends the command `deactivate` to the process. */
   override deactivate(): void {
     this.tell("deactivate", "");
   }
@@ -89,14 +93,17 @@ export class ShellSpout extends BaseRichSpout {
     return this.asked.promise;
   }
 
+  /** Sends the command `ack` with the message id to the process. */
   override ack(messageId: unknown): void {
     this.tell("ack", messageId);
   }
 
+  /** Sends the command `fail` with the message id to the process, which decides whether to replay. */
   override fail(messageId: unknown): void {
     this.tell("fail", messageId);
   }
 
+  /** Ends the process. */
   override async close(): Promise<void> {
     await this.process?.close();
   }

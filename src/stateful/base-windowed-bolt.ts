@@ -62,6 +62,10 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
     return this;
   }
 
+  /**
+   * Computes each tuple's own time, in milliseconds, with this function. `withTimestampField` takes precedence. Default: the time of
+   * arrival counts.
+   */
   withTimestampExtractor(extractor: TimestampExtractor): this {
     this.timestampExtractor = extractor;
     return this;

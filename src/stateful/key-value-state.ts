@@ -8,10 +8,19 @@ export type StateKey = string | number;
  * `Map`, `Set`, `Date`, bytes.
  */
 export interface KeyValueState<K extends StateKey, V> extends Iterable<readonly [K, V]> {
+  /** Returns the value of a key, or undefined if it has none. */
   get(key: K): V | undefined;
+  /** Returns the value of a key, or `otherwise` if it has none. */
   get(key: K, otherwise: V): V;
+  /**
+   * Sets the value of a key. The next checkpoint saves it.
+   *
+   * @example
+   * const addWord = (counts: KeyValueState<string, number>, word: string) => counts.put(word, counts.get(word, 0) + 1);
+   */
   put(key: K, value: V): void;
   /** Returns the removed value. */
   delete(key: K): V | undefined;
+  /** The number of keys. */
   readonly size: number;
 }

@@ -10,6 +10,7 @@ import { wrongWindow } from "./errors.ts";
 export class Count {
   /** Tells a count from a duration, even if another copy of this package has made it. */
   readonly unit = "tuples";
+  /** The number of tuples. */
   readonly value: number;
 
   /** Throws SL-WINDOW for anything but a whole number above 0. */
@@ -18,6 +19,7 @@ export class Count {
     this.value = tuples;
   }
 
+  /** Returns a count of tuples. Throws SL-WINDOW for anything but an integer above 0. */
   static of(tuples: number): Count {
     return new Count(tuples);
   }
@@ -35,6 +37,7 @@ const msPerDay = 24 * msPerHour;
  * Duration.seconds(10);
  */
 export class Duration {
+  /** Distinguishes a duration from a count. `value` is always in milliseconds. */
   readonly unit = "ms";
   /** Milliseconds. */
   readonly value: number;
@@ -46,22 +49,27 @@ export class Duration {
     this.value = milliseconds;
   }
 
+  /** Returns a duration in milliseconds. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
   static of(milliseconds: number): Duration {
     return new Duration(milliseconds);
   }
 
+  /** Returns a duration in seconds. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
   static seconds(seconds: number): Duration {
     return new Duration(seconds * msPerSecond);
   }
 
+  /** Returns a duration in minutes. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
   static minutes(minutes: number): Duration {
     return new Duration(minutes * msPerMinute);
   }
 
+  /** Returns a duration in hours. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
   static hours(hours: number): Duration {
     return new Duration(hours * msPerHour);
   }
 
+  /** Returns a duration in days of 24 hours. Throws SL-WINDOW unless it comes to whole milliseconds, 0 or more. */
   static days(days: number): Duration {
     return new Duration(days * msPerDay);
   }

@@ -12,6 +12,7 @@ export interface TupleWindow {
   getExpired(): readonly Tuple[];
   /** Milliseconds since 1970, or in the tuples' own time. Null: the window's length is a number of tuples. */
   getStartTimestamp(): number | null;
+  /** Returns the end of the window, in milliseconds since 1970, or in the tuples' own time. */
   getEndTimestamp(): number;
 }
 
@@ -26,5 +27,6 @@ export interface IWindowedBolt extends HostedBolt {
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;
   /** If it returns a promise, the next window waits for it. An error ends the worker. */
   execute(window: TupleWindow): MaybeAsync;
+  /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
   cleanup(): MaybeAsync;
 }

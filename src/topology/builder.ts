@@ -11,7 +11,9 @@ import { classGiven, type DraftComponent, describeTopology, textForFields } from
 
 /** `setSpout` and `setBolt` return it. A grouping names its source by it, and its type knows the fields. */
 export interface ComponentHandle<S extends StreamFields> {
+  /** The component's id, as it was given to `setSpout` or `setBolt`. */
   readonly id: string;
+  /** It is never set. It only carries the field names of each stream for the compiler. */
   readonly streamFields?: S;
 }
 
@@ -42,7 +44,16 @@ interface Draft extends DraftComponent {
 export class TopologyBuilder {
   private readonly drafts: Draft[] = [];
 
-  /** `spout` is the object, or a function that makes one for each task. `parallelismHint` is the number of executors, by default 1. */
+  /**
+   * Adds a spout, like Storm's `setSpout`. Pass the result to a grouping to subscribe to the spout. Throws SL-COMPONENT-KIND if `spout` is
+   * a class instead of an object; `createTopology` checks the rest.
+   *
+   * @param id The spout's name. It must be unique in the topology.
+   * @param spout The spout, or a function that makes one for each task.
+   * @param parallelismHint The number of executors. Default: 1.
+   * @example
+   * const lines = new TopologyBuilder().setSpout("lines", new FileSpout("texts"), 2).setMaxSpoutPending(500);
+   */
   setSpout<C extends SpoutComponent>(
     id: string,
     spout: C | (() => C),
@@ -51,6 +62,18 @@ export class TopologyBuilder {
     return new SpoutDeclarer(this.add("setSpout", id, spout, parallelismHint));
   }
 
+  /**
+   * Adds a bolt, like Storm's `setBolt`. Call a grouping on the result to give the bolt its input. Throws SL-COMPONENT-KIND if `bolt` is a
+   * class instead of an object; `createTopology` checks the rest.
+   *
+   * @param id The bolt's name. It must be unique in the topology.
+   * @param bolt The bolt, or a function that makes one for each task.
+   * @param parallelismHint The number of executors. Default: 1.
+   * @example
+   * const builder = new TopologyBuilder();
+   * const lines = builder.setSpout("lines", new FileSpout("texts"));
+   * builder.setBolt("store", new SqliteInsertBolt("sqlite:/data/lines.db"), 2).shuffleGrouping(lines);
+   */
   setBolt<C extends BoltComponent | HostedBolt>(
     id: string,
     bolt: C | (() => C),
@@ -143,8 +166,10 @@ function isClass(made: () => unknown): boolean {
 
 class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
   declare readonly streamFields?: S;
+  /** @internal */
   protected readonly draft: Draft;
 
+  /** @internal */
   constructor(draft: Draft) {
     this.draft = draft;
   }
@@ -158,38 +183,57 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
     return this.addConfiguration("topology.tasks", tasks);
   }
 
+  /** Limits the number of this component's tasks (`topology.max.task.parallelism`). Default: the topology's limit, if it has one. */
   setMaxTaskParallelism(tasks: number): this {
     return this.addConfiguration("topology.max.task.parallelism", tasks);
   }
 
+  /**
+   * Limits how many tracked tuples each task of this spout may have pending (`topology.max.spout.pending`). At the limit, `nextTuple` is
+   * not called. Default: the topology's limit, if it has one.
+   */
   setMaxSpoutPending(tuples: number): this {
     return this.addConfiguration("topology.max.spout.pending", tuples);
   }
 
+  /** Sets `topology.debug` for this component; see `Config.setDebug`. Default: the topology's value. */
   setDebug(on: boolean): this {
     return this.addConfiguration("topology.debug", on);
   }
 
-  /** Sets the memory in MB that an executor needs, for the resource-aware scheduler. */
+  /** Sets the memory in MB that an executor needs, for the resource-aware scheduler. Default: 128 on the heap, and 0 outside it. */
   setMemoryLoad(onHeapMb: number, offHeapMb = 0): this {
     this.addConfiguration("topology.component.resources.offheap.memory.mb", offHeapMb);
     return this.addConfiguration("topology.component.resources.onheap.memory.mb", onHeapMb);
   }
 
-  /** Sets the share of a core that an executor needs, in percent. */
+  /** Sets the share of a core that an executor needs, in percent, for the resource-aware scheduler. Default: 10. */
   setCPULoad(percent: number): this {
     return this.addConfiguration("topology.component.cpu.pcore.percent", percent);
   }
 
+  /**
+   * Sets how much of a named resource, such as a GPU, an executor needs (`topology.component.resources.map`). The resource-aware scheduler
+   * reads it. Default: none.
+   */
   addResource(name: string, amount: number): this {
     const key = "topology.component.resources.map";
     return this.addConfiguration(key, { ...(this.draft.conf[key] as object | undefined), [name]: amount });
   }
 
+  /**
+   * Sets a conf key for this component alone. As in Storm, some keys count only for the whole topology, such as `topology.workers`.
+   * `createTopology` throws SL-CONF-VALUE if the value is not permitted.
+   *
+   * @example
+   * const builder = new TopologyBuilder();
+   * builder.setBolt("count", new ShellBolt("python3", "count.py")).addConfiguration(Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS, 5);
+   */
   addConfiguration(key: string, value: unknown): this {
     return this.addConfigurations({ [key]: value });
   }
 
+  /** Sets several conf keys for this component alone, like `addConfiguration`. A later value replaces an earlier one. */
   addConfigurations(conf: ConfLike): this {
     this.draft.conf = { ...this.draft.conf, ...toConf(conf) };
     return this;
@@ -201,15 +245,44 @@ export class SpoutDeclarer<S extends StreamFields> extends ComponentDeclarer<S> 
 
 /** Declares a bolt's groupings. Each method takes the source, then the stream if it is not `default`, and returns the declarer. */
 export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
+  /**
+   * Spreads the tuples over the bolt's tasks, like Storm's `shuffleGrouping`. Use it if any task can process any tuple. It prefers tasks
+   * in the same worker until they are busy, unless `topology.disable.loadaware.messaging` is true.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id.
+   * @param streamId The source's stream. Default: `default`.
+   */
   shuffleGrouping<T extends StreamFields>(source: Source<T>, streamId?: StreamOf<T>): this {
     return this.subscribe(source, streamId, { type: "shuffle" });
   }
 
+  /**
+   * Shuffles the tuples among the bolt's tasks in the sender's worker, or among all its tasks if that worker has none. It is Storm's
+   * `localOrShuffleGrouping`.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id.
+   * @param streamId The source's stream. Default: `default`.
+   */
   localOrShuffleGrouping<T extends StreamFields>(source: Source<T>, streamId?: StreamOf<T>): this {
     return this.subscribe(source, streamId, { type: "local-or-shuffle" });
   }
 
+  /**
+   * Sends tuples with equal values in `fields` to the same task, like Storm's `fieldsGrouping`. Use it to count or join by key.
+   * `createTopology` throws SL-FIELD-UNKNOWN if the source does not declare a field.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id. The bolt gets its `default` stream.
+   * @param fields The fields of the key, as a list: `["word"]`.
+   * @example
+   * const builder = new TopologyBuilder();
+   * const lines = builder.setSpout("lines", new FileSpout("texts"));
+   * builder.setBolt("count", new ShellBolt("python3", "count.py"), 4).fieldsGrouping(lines, ["file"]);
+   */
   fieldsGrouping<T extends StreamFields>(source: Source<T>, fields: FieldList<FieldOf<T, "default">>): this;
+  /**
+   * Sends the tuples of the stream `streamId` with equal values in `fields` to the same task. `createTopology` throws SL-STREAM-UNKNOWN or
+   * SL-FIELD-UNKNOWN if the source does not declare them.
+   */
   fieldsGrouping<T extends StreamFields, Id extends StreamOf<T>>(
     source: Source<T>,
     streamId: Id,
@@ -219,7 +292,13 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     return this.subscribeByFields("fields", source, first, second);
   }
 
+  /**
+   * Divides the tuples with equal values in `fields` between two tasks, like Storm's `partialKeyGrouping`. Use it if a few keys are very
+   * frequent; a later bolt must combine the two partial results. `createTopology` throws SL-FIELD-UNKNOWN if the source does not declare a
+   * field.
+   */
   partialKeyGrouping<T extends StreamFields>(source: Source<T>, fields: FieldList<FieldOf<T, "default">>): this;
+  /** Divides the tuples of the stream `streamId` with equal values in `fields` between two tasks. */
   partialKeyGrouping<T extends StreamFields, Id extends StreamOf<T>>(
     source: Source<T>,
     streamId: Id,
@@ -229,23 +308,51 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     return this.subscribeByFields("partial-key", source, first, second);
   }
 
+  /**
+   * Sends every tuple to every task of the bolt, like Storm's `allGrouping`. Use it for signals that all tasks need.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id.
+   * @param streamId The source's stream. Default: `default`.
+   */
   allGrouping<T extends StreamFields>(source: Source<T>, streamId?: StreamOf<T>): this {
     return this.subscribe(source, streamId, { type: "all" });
   }
 
+  /**
+   * Sends all tuples to the bolt's task with the lowest id, like Storm's `globalGrouping`. Use it for a total or a ranking.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id.
+   * @param streamId The source's stream. Default: `default`.
+   */
   globalGrouping<T extends StreamFields>(source: Source<T>, streamId?: StreamOf<T>): this {
     return this.subscribe(source, streamId, { type: "global" });
   }
 
+  /**
+   * Sends each tuple to a random task of the bolt, like Storm's `noneGrouping`. It says that the choice does not matter.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id.
+   * @param streamId The source's stream. Default: `default`.
+   */
   noneGrouping<T extends StreamFields>(source: Source<T>, streamId?: StreamOf<T>): this {
     return this.subscribe(source, streamId, { type: "none" });
   }
 
+  /**
+   * Lets the sender choose the task with `emitDirect`, like Storm's `directGrouping`. `createTopology` throws SL-GROUPING-DIRECT unless
+   * the stream is declared direct.
+   *
+   * @param source The result of `setSpout` or `setBolt`, or the component's id.
+   * @param streamId The source's stream. Default: `default`.
+   */
   directGrouping<T extends StreamFields>(source: Source<T>, streamId?: StreamOf<T>): this {
     return this.subscribe(source, streamId, { type: "direct" });
   }
 
-  /** `grouping` is the object, or a function that makes one for each emitting task. */
+  /**
+   * Lets your own `CustomStreamGrouping` choose the tasks, like Storm's `customGrouping`. `grouping` is the object, or a function that
+   * makes one for each emitting task. `streamId` is `default` unless it is given.
+   */
   customGrouping<T extends StreamFields>(
     source: Source<T>,
     grouping: CustomStreamGrouping | (() => CustomStreamGrouping),

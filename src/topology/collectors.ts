@@ -11,14 +11,27 @@ export type Anchors = Tuple | readonly Tuple[];
 /** The collector of a spout. */
 export interface SpoutOutputCollector {
   /**
-   * Returns the ids of the tasks that the tuple went to. With a message id (anything but undefined) the tuple is tracked: the spout's `ack`
-   * or `fail` is called for it exactly once.
+   * Emits a tuple on the `default` stream, and returns the ids of the tasks that it went to. With a message id (anything but undefined)
+   * the tuple is tracked: the spout's `ack` or `fail` is called for it exactly once. Throws SL-EMIT-VALUES unless there is one value for
+   * each declared field, and none is undefined.
+   *
+   * @example
+   * const emitLine = (collector: SpoutOutputCollector, line: string, lineNumber: number) => collector.emit([line], lineNumber);
    */
   emit(values: Values, messageId?: unknown): readonly number[];
+  /**
+   * Emits a tuple on a named stream. With a message id the tuple is tracked. Throws SL-EMIT-STREAM if the component does not declare it,
+   * and SL-EMIT-VALUES.
+   */
   emit(streamId: string, values: Values, messageId?: unknown): readonly number[];
-  /** Sends a tuple to one task. The stream must be declared direct, and the task must subscribe to it with a direct grouping. */
+  /**
+   * Sends a tuple to one task, like Storm's `emitDirect`. Throws SL-EMIT-DIRECT unless the stream is declared direct, and the task
+   * subscribes to it with a direct grouping.
+   */
   emitDirect(taskId: number, values: Values, messageId?: unknown): void;
+  /** Sends a tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, values: Values, messageId?: unknown): void;
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
   reportError(error: Error): void;
   /**
    * Says that there is nothing left to emit. Call it in a `nextTuple` that emits nothing. It holds until the spout emits again, or until
@@ -30,30 +43,75 @@ export interface SpoutOutputCollector {
 
 /** The collector of a rich bolt, which anchors and acks by itself. */
 export interface OutputCollector {
-  /** Emits an unanchored tuple. Nobody notices if it is lost. */
+  /**
+   * Emits an unanchored tuple on the `default` stream, and returns the ids of the tasks that it went to. Nobody notices if it is lost.
+   * Throws SL-EMIT-VALUES unless there is one value for each declared field, and none is undefined.
+   */
   emit(values: Values): readonly number[];
-  /** Emits an anchored tuple. It joins the trees of its anchors. */
+  /**
+   * Emits an anchored tuple on the `default` stream, and returns the ids of the tasks that it went to. It joins the trees of its anchors:
+   * if it fails, their spouts' `fail` is called. Emit before you ack the anchors. Throws SL-EMIT-VALUES unless there is one value for each
+   * declared field, and none is undefined.
+   *
+   * @example
+   * function forward(collector: OutputCollector, input: Tuple) {
+   *   collector.emit(input, [input.getString(0)]);
+   *   collector.ack(input);
+   * }
+   */
   emit(anchors: Anchors, values: Values): readonly number[];
+  /** Emits an unanchored tuple on a named stream. Throws SL-EMIT-STREAM if the component does not declare it, and SL-EMIT-VALUES. */
   emit(streamId: string, values: Values): readonly number[];
+  /** Emits an anchored tuple on a named stream. Throws SL-EMIT-STREAM if the component does not declare it, and SL-EMIT-VALUES. */
   emit(streamId: string, anchors: Anchors, values: Values): readonly number[];
+  /**
+   * Sends a tuple to one task, like Storm's `emitDirect`. Throws SL-EMIT-DIRECT unless the stream is declared direct, and the task
+   * subscribes to it with a direct grouping. This form does not anchor the tuple.
+   */
   emitDirect(taskId: number, values: Values): void;
+  /** Sends an anchored tuple to one task. Throws SL-EMIT-DIRECT. */
   emitDirect(taskId: number, anchors: Anchors, values: Values): void;
+  /** Sends an unanchored tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, values: Values): void;
+  /** Sends an anchored tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, anchors: Anchors, values: Values): void;
+  /**
+   * Marks an input tuple as processed, like Storm's `ack`. Ack or fail each input once, after the emits that are anchored to it. Otherwise
+   * its tree times out (default: 30 seconds), and the spout's `fail` is called.
+   */
   ack(tuple: Tuple): void;
   /** Fails the whole tree at once: the spout's `fail` is called. */
   fail(tuple: Tuple): void;
   /** Restarts the message timeout of the tuple's trees. */
   resetTimeout(tuple: Tuple): void;
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
   reportError(error: Error): void;
 }
 
 /** The collector of a basic bolt. Every emit is anchored to the input tuple, which is acked when `execute` is done. */
 export interface BasicOutputCollector {
+  /**
+   * Emits a tuple on the `default` stream, anchored to the input, and returns the ids of the tasks that it went to. Throws SL-EMIT-VALUES
+   * unless there is one value for each declared field, and none is undefined.
+   *
+   * @example
+   * const emitCount = (collector: BasicOutputCollector) => collector.emit(["storm", 3]);
+   */
   emit(values: Values): readonly number[];
+  /**
+   * Emits a tuple on a named stream, anchored to the input. Throws SL-EMIT-STREAM if the component does not declare it, and
+   * SL-EMIT-VALUES.
+   */
   emit(streamId: string, values: Values): readonly number[];
+  /**
+   * Sends a tuple to one task, like Storm's `emitDirect`. Throws SL-EMIT-DIRECT unless the stream is declared direct, and the task
+   * subscribes to it with a direct grouping.
+   */
   emitDirect(taskId: number, values: Values): void;
+  /** Sends a tuple on a named direct stream to one task. Throws SL-EMIT-STREAM and SL-EMIT-DIRECT. */
   emitDirect(taskId: number, streamId: string, values: Values): void;
+  /** Restarts the message timeout of the input's trees. Call it during work that takes long. */
   resetTimeout(): void;
+  /** Shows an error in the UI and the log, like Storm's `reportError`. The task goes on, and no tuple fails. */
   reportError(error: Error): void;
 }

@@ -8,7 +8,10 @@ import type { OutputFieldsDeclarer } from "./streams.ts";
 import type { Tuple } from "./tuple.ts";
 
 interface Component {
-  /** If it returns the declarer, the compiler can check groupings. If it returns nothing, they are checked only at run time. */
+  /**
+   * Declares the streams that the component emits, and their fields. Return the declarer, so that the compiler can check groupings. If it
+   * returns nothing, they are checked only at run time.
+   */
   declareOutputFields(declarer: OutputFieldsDeclarer): unknown;
   /** The conf of this component alone. It overrides the topology's conf. */
   getComponentConfiguration?(): Conf | null;
@@ -20,38 +23,74 @@ interface Component {
 
 /** A spout. The calls come in the order `open` → `activate` → `nextTuple`, `ack`, `fail` … → `deactivate` → `close`. They never overlap. */
 export interface IRichSpout extends Component {
+  /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "spout";
+  /**
+   * Prepares a task, once, before any other call, like Storm's `ISpout.open`. Keep `collector` for `nextTuple`, and open files and
+   * connections here, not in the constructor. If it returns a promise, the task waits for it.
+   */
   open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): MaybeAsync;
+  /** Releases what `open` has opened, when the task stops. A killed worker never calls it. */
   close(): MaybeAsync;
+  /** Called when the topology becomes active: at its start, and after a deactivation. Calls of `nextTuple` follow. */
   activate(): void;
+  /** Called when the topology is deactivated. `nextTuple` is not called until the next `activate`. */
   deactivate(): void;
   /**
    * Emits some tuples or none. It must not block. It may return a promise: the next call then waits for it, and so do this task's `ack` and
    * `fail`.
    */
   nextTuple(): MaybeAsync;
+  /**
+   * Called when a tuple and all tuples anchored to it have been acked, like Storm's `ISpout.ack`. The spout can forget the message now.
+   * Tuples that were emitted without a message id get neither `ack` nor `fail`.
+   *
+   * @param messageId The id that this task gave to `emit`.
+   */
   ack(messageId: unknown): void;
+  /**
+   * Called when a bolt has failed a tuple of the message's tree, or when the tree was not complete within `topology.message.timeout.secs`
+   * (default: 30 seconds). It is Storm's `ISpout.fail`. Nothing is replayed automatically: emit the message again in `nextTuple`.
+   *
+   * @param messageId The id that this task gave to `emit`.
+   */
   fail(messageId: unknown): void;
 }
 
 /** A bolt. The calls come in the order `prepare` → `execute` … → `cleanup`. A killed worker never calls `cleanup`. */
 export interface IRichBolt extends Component {
+  /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "rich-bolt";
+  /**
+   * Prepares a task, once, before its first tuple, like Storm's `IBolt.prepare`. Keep `collector` for `execute`, and open files and
+   * connections here, not in the constructor. If it returns a promise, the task waits for it.
+   */
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;
   /**
-   * Takes one tuple, and acks or fails it now or later. It may return a promise. Then the next tuple waits for it, so tuples keep their
-   * order. If `storm-lab.task.execute.max.in.flight` is above 1 (the default), executions overlap, and their emits come in the order in
-   * which they are made.
+   * Takes one tuple, and acks or fails it now or later, like Storm's `IBolt.execute`. It may return a promise. Then the next tuple waits
+   * for it, so tuples keep their order. `storm-lab.task.execute.max.in.flight` is 1 by default. If you raise it, executions overlap, and
+   * their emits come in the order in which they are made.
    */
   execute(tuple: Tuple): MaybeAsync;
+  /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
   cleanup(): MaybeAsync;
 }
 
 /** A bolt whose emits are anchored and whose input is acked by the runtime. Throw `FailedException` to fail the input. */
 export interface IBasicBolt extends Component {
+  /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "basic-bolt";
+  /**
+   * Prepares a task, once, before its first tuple, like Storm's `IBasicBolt.prepare`. Open files and connections here, not in the
+   * constructor. If it returns a promise, the task waits for it.
+   */
   prepare(conf: Conf, context: TopologyContext): MaybeAsync;
+  /**
+   * Processes one tuple, like Storm's `IBasicBolt.execute`. Each emit is anchored to `tuple`, which is acked when this returns, or when
+   * its promise resolves. Throw `FailedException` to fail the tuple. Any other error ends the worker.
+   */
   execute(tuple: Tuple, collector: BasicOutputCollector): MaybeAsync;
+  /** Releases what `prepare` has opened, when the task stops. A killed worker never calls it. */
   cleanup(): MaybeAsync;
 }
 
@@ -60,6 +99,7 @@ export interface IBasicBolt extends Component {
  * topology.
  */
 export interface HostedBolt extends Component {
+  /** Identifies the kind of component for the builder. The base classes set it. */
   readonly componentKind: "hosted-bolt";
   /** Returns the bolt that runs this one. */
   executor(): IRichBolt;
@@ -168,6 +208,7 @@ export abstract class BaseBasicBolt implements IBasicBolt {
  * throw new FailedException("the database does not answer");
  */
 export class FailedException extends Error {
+  /** The name by which the worker recognizes this error. Do not change it in a subclass. */
   override readonly name: string = "FailedException";
 }
 
@@ -178,6 +219,7 @@ export class FailedException extends Error {
  * throw new ReportedFailedException("the database does not answer");
  */
 export class ReportedFailedException extends FailedException {
+  /** The name by which the worker recognizes this error. Do not change it in a subclass. */
   override readonly name: string = "ReportedFailedException";
 }
 

@@ -48,60 +48,110 @@ export const topologyDefaults: Conf = {
  * conf.put(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS, 60);
  */
 export class Config {
+  /** The number of worker processes. Default: 1. */
   static readonly TOPOLOGY_WORKERS = "topology.workers";
+  /** The number of ackers, which track tuple trees. 0 turns tracking off. Default: as many as workers. */
   static readonly TOPOLOGY_ACKER_EXECUTORS = "topology.acker.executors";
+  /** The number of event loggers, which write sampled tuples to a log. Null: as many as workers. Default: 0. */
   static readonly TOPOLOGY_EVENTLOGGER_EXECUTORS = "topology.eventlogger.executors";
+  /** The number of a component's tasks. Default: its parallelism hint. */
   static readonly TOPOLOGY_TASKS = "topology.tasks";
+  /** The most tasks that a component may have. Default: no limit. */
   static readonly TOPOLOGY_MAX_TASK_PARALLELISM = "topology.max.task.parallelism";
+  /** The seconds that a tuple tree may take before the spout's `fail` is called. Default: 30. */
   static readonly TOPOLOGY_MESSAGE_TIMEOUT_SECS = "topology.message.timeout.secs";
+  /** False: a tuple never fails because it takes too long. Default: true. */
   static readonly TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS = "topology.enable.message.timeouts";
+  /** The most tracked tuples that a spout task may have pending. Default: no limit; in Trident, 1 batch. */
   static readonly TOPOLOGY_MAX_SPOUT_PENDING = "topology.max.spout.pending";
+  /** True: Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`. Default: false. */
   static readonly TOPOLOGY_DEBUG = "topology.debug";
+  /** The seconds between the tick tuples that a bolt gets; see `Constants`. Default: no ticks. */
   static readonly TOPOLOGY_TICK_TUPLE_FREQ_SECS = "topology.tick.tuple.freq.secs";
+  /** The share of tuples whose latency is measured, above 0 and up to 1. Counts are exact. Default: 0.05. */
   static readonly TOPOLOGY_STATS_SAMPLE_RATE = "topology.stats.sample.rate";
+  /** The most tuples that an executor's queue holds before its senders must wait. Default: 32768, but storm-lab uses at most 2048. */
   static readonly TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE = "topology.executor.receive.buffer.size";
+  /** True: a shuffle grouping ignores how near and how busy a task is. Default: false. */
   static readonly TOPOLOGY_DISABLE_LOADAWARE_MESSAGING = "topology.disable.loadaware.messaging";
+  /** The milliseconds between the checkpoints of stateful bolts. Default: 1000. */
   static readonly TOPOLOGY_STATE_CHECKPOINT_INTERVAL = "topology.state.checkpoint.interval.ms";
+  /** The class that stores the states of stateful bolts. Default: `org.apache.storm.state.InMemoryKeyValueStateProvider`. */
   static readonly TOPOLOGY_STATE_PROVIDER = "topology.state.provider";
+  /** The settings of the state provider, as a string. Default: none. */
   static readonly TOPOLOGY_STATE_PROVIDER_CONFIG = "topology.state.provider.config";
+  /** How many asynchronous `execute` calls of one task may overlap. Default: 1. Storm has no such key. */
   static readonly STORM_LAB_TASK_EXECUTE_MAX_IN_FLIGHT = "storm-lab.task.execute.max.in.flight";
 
   private readonly values = new Map<string, unknown>();
 
+  /**
+   * Sets any key, Storm's or your own; components read it in `conf`. Like all setters it checks nothing: a value that is not permitted
+   * throws SL-CONF-VALUE when the topology is submitted or run.
+   */
   put(key: string, value: unknown): this {
     this.values.set(key, value);
     return this;
   }
 
+  /** Sets the number of worker processes (`topology.workers`): an integer above 0. Each takes one slot of a supervisor. Default: 1. */
   setNumWorkers(workers: number): this {
     return this.put(Config.TOPOLOGY_WORKERS, workers);
   }
 
-  /** 0: tuples are acked as soon as they are emitted, and nothing is guaranteed. */
+  /**
+   * Sets the number of ackers (`topology.acker.executors`). With 0, tuples are acked as soon as they are emitted, and nothing is
+   * guaranteed. Default: as many as workers.
+   */
   setNumAckers(executors: number): this {
     return this.put(Config.TOPOLOGY_ACKER_EXECUTORS, executors);
   }
 
+  /**
+   * Limits how many tuples each spout task may have emitted that are not yet acked or failed (`topology.max.spout.pending`): an integer
+   * above 0. At the limit, `nextTuple` is not called. Only tuples with a message id count. Default: no limit. In Trident it counts
+   * batches, and the default is 1.
+   *
+   * @example
+   * new Config().setMaxSpoutPending(1000);
+   */
   setMaxSpoutPending(tuples: number): this {
     return this.put(Config.TOPOLOGY_MAX_SPOUT_PENDING, tuples);
   }
 
+  /**
+   * Sets the seconds that a tuple and all tuples anchored to it may take (`topology.message.timeout.secs`): a number above 0. After that,
+   * the spout's `fail` is called. Time in queues counts too. Default: 30.
+   *
+   * @example
+   * new Config().setMessageTimeoutSecs(60);
+   */
   setMessageTimeoutSecs(seconds: number): this {
     return this.put(Config.TOPOLOGY_MESSAGE_TIMEOUT_SECS, seconds);
   }
 
+  /** Limits the number of tasks of each component (`topology.max.task.parallelism`): an integer above 0. Default: no limit. */
   setMaxTaskParallelism(tasks: number): this {
     return this.put(Config.TOPOLOGY_MAX_TASK_PARALLELISM, tasks);
   }
 
+  /**
+   * Sets `topology.debug`, with which Apache Storm's workers log every tuple. The workers of storm-lab accept the key, but log nothing
+   * more. To see a task's tuples there, use `TopologyContext.addTaskHook`. Default: false.
+   */
   setDebug(on: boolean): this {
     return this.put(Config.TOPOLOGY_DEBUG, on);
   }
 
+  /**
+   * Sets the share of tuples whose latency is measured (`topology.stats.sample.rate`): above 0 and up to 1. Unlike in Storm, counts are
+   * always exact. Default: 0.05.
+   */
   setStatsSampleRate(rate: number): this {
     return this.put(Config.TOPOLOGY_STATS_SAMPLE_RATE, rate);
   }
 
+  /** Returns a plain object with the keys that were set, without defaults. */
   toConf(): Conf {
     return Object.fromEntries(this.values);
   }

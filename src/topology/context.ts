@@ -6,18 +6,25 @@ import type { TaskHook } from "./hooks.ts";
 
 /** The data that all tasks of a worker share. */
 export interface WorkerTopologyContext {
+  /** The id of this run of the topology. Storm: `getStormId`. */
   readonly topologyId: string;
+  /** The name under which the topology was submitted. Storm: the conf key `topology.name`. */
   readonly topologyName: string;
   /** The port of the worker's slot. 0: it has none (local mode). */
   readonly thisWorkerPort: number;
+  /** The ids of the tasks in this worker. Storm: `getThisWorkerTasks`. */
   readonly thisWorkerTasks: readonly number[];
   /** The directory of the topology's code. In local mode it is the module's own directory. */
   readonly codeDirectory: string;
+  /** Returns the ids of the topology's components. */
   getComponentIds(): readonly string[];
   /** Returns sorted task ids. Throws SL-COMPONENT-UNKNOWN. */
   getComponentTasks(componentId: string): readonly number[];
+  /** Returns the id of the component that a task belongs to. The task must exist. */
   getComponentId(taskId: number): string;
+  /** Returns the ids of the streams that a component declares, without system streams. Throws SL-COMPONENT-UNKNOWN. */
   getComponentStreams(componentId: string): readonly string[];
+  /** Returns the fields of a stream, which the component must declare. Throws SL-COMPONENT-UNKNOWN. */
   getComponentOutputFields(componentId: string, streamId: string): Fields;
   /** Returns the groupings by source component and stream. */
   getSources(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
@@ -37,7 +44,9 @@ export type Published =
 
 /** What a component may know and do in its task. `open` and `prepare` get it. */
 export interface TopologyContext extends WorkerTopologyContext {
+  /** The id of this task, which is unique in the topology. Storm: `getThisTaskId`. */
   readonly thisTaskId: number;
+  /** The id that this component got in `setSpout` or `setBolt`. Storm: `getThisComponentId`. */
   readonly thisComponentId: string;
   /** From 0 to the number of the component's tasks − 1. */
   readonly thisTaskIndex: number;
@@ -50,13 +59,22 @@ export interface TopologyContext extends WorkerTopologyContext {
    * values by name.
    */
   publish(name: string, value: Published | (() => Published)): void;
+  /** Adds a hook that sees what this task emits, executes, acks and fails, like Storm's `addTaskHook`. Call it in `open` or `prepare`. */
   addTaskHook(hook: TaskHook): void;
   /** Makes a counter of this task that shows in the topology's metrics. */
   registerCounter(name: string): Counter;
+  /**
+   * Adds a gauge of this task to the topology's metrics, like Storm's `registerGauge`. `read` returns the current value. A second gauge
+   * with the same name replaces the first.
+   *
+   * @example
+   * const watchSize = (context: TopologyContext, cache: Map<string, number>) => context.registerGauge("cached", () => cache.size);
+   */
   registerGauge(name: string, read: () => number): void;
 }
 
 /** A counter that `registerCounter` has made. The reports show it. */
 export interface Counter {
+  /** Adds `by` to the counter. Default: 1. Storm: `Counter.inc`. */
   increment(by?: number): void;
 }

@@ -7,29 +7,35 @@
  * new Fields("word", "count").indexOf("count"); // 1
  */
 export class Fields<F extends string = string> {
+  /** The field names, in order. Storm: `toList`. */
   readonly names: readonly F[];
 
+  /** Takes the names in the order of the tuple's values. */
   constructor(...names: readonly F[]) {
     this.names = names;
   }
 
+  /** The number of fields. */
   get size(): number {
     return this.names.length;
   }
 
+  /** Returns the name at an index, counted from 0, or undefined if there is none. */
   get(index: number): F | undefined {
     return this.names[index];
   }
 
-  /** Returns −1 if there is no such field. */
+  /** Returns the index of a field, counted from 0, or −1 if there is no such field. Storm's `fieldIndex` throws instead. */
   indexOf(name: string): number {
     return (this.names as readonly string[]).indexOf(name);
   }
 
+  /** Returns whether there is a field with this name. */
   contains(name: string): boolean {
     return this.indexOf(name) >= 0;
   }
 
+  /** Returns the names in the form `[word, count]`. */
   toString(): string {
     return `[${this.names.join(", ")}]`;
   }

@@ -8,55 +8,82 @@ import type { Tuple } from "./tuple.ts";
 
 /** A tuple that a task has emitted, and the tasks that get it. */
 export interface EmitInfo {
+  /** The emitted values. */
   readonly values: readonly unknown[];
+  /** The id of the stream. */
   readonly stream: string;
+  /** The id of the task that emitted the tuple. */
   readonly taskId: number;
+  /** The ids of the tasks that get the tuple. */
   readonly outTasks: readonly number[];
 }
 
 /** A spout task heard that the whole tree of a message was acked. */
 export interface SpoutAckInfo {
+  /** The id that the spout gave to `emit`. */
   readonly messageId: unknown;
+  /** The id of the spout's task. */
   readonly spoutTaskId: number;
+  /** The milliseconds from the emit to the ack. Undefined: the tuple was not sampled. */
   readonly completeLatencyMs: number | undefined;
 }
 
 /** A spout task heard that a message has failed or timed out. */
 export interface SpoutFailInfo {
+  /** The id that the spout gave to `emit`. */
   readonly messageId: unknown;
+  /** The id of the spout's task. */
   readonly spoutTaskId: number;
+  /** The milliseconds from the emit to the failure. Undefined: the tuple was not sampled. */
   readonly failLatencyMs: number | undefined;
 }
 
 /** A bolt task has executed a tuple. */
 export interface BoltExecuteInfo {
+  /** The input tuple. */
   readonly tuple: Tuple;
+  /** The id of the bolt's task. */
   readonly executingTaskId: number;
+  /** The milliseconds that `execute` took. Undefined: the tuple was not sampled. */
   readonly executeLatencyMs: number | undefined;
 }
 
 /** A bolt task has acked a tuple. */
 export interface BoltAckInfo {
+  /** The input tuple. */
   readonly tuple: Tuple;
+  /** The id of the bolt's task. */
   readonly ackingTaskId: number;
+  /** The milliseconds from the start of `execute` to the ack. Undefined: the tuple was not sampled. */
   readonly processLatencyMs: number | undefined;
 }
 
 /** A bolt task has failed a tuple. */
 export interface BoltFailInfo {
+  /** The input tuple. */
   readonly tuple: Tuple;
+  /** The id of the bolt's task. */
   readonly failingTaskId: number;
+  /** The milliseconds from the start of `execute` to the failure. Undefined: the tuple was not sampled. */
   readonly failLatencyMs: number | undefined;
 }
 
 /** Add it in `open` or `prepare`, by `context.addTaskHook`. Each method is called after what it is named for. */
 export interface TaskHook {
+  /** Called once, when the task starts. Storm: `ITaskHook.prepare`. */
   prepare?(conf: Conf, context: TopologyContext): void;
+  /** Called when the task stops. A killed worker never calls it. */
   cleanup?(): void;
+  /** Called after the task has emitted a tuple. */
   emit?(info: EmitInfo): void;
+  /** Called after the spout's `ack`. */
   spoutAck?(info: SpoutAckInfo): void;
+  /** Called after the spout's `fail`. */
   spoutFail?(info: SpoutFailInfo): void;
+  /** Called after the bolt's `execute`. */
   boltExecute?(info: BoltExecuteInfo): void;
+  /** Called after the bolt has acked a tuple. */
   boltAck?(info: BoltAckInfo): void;
+  /** Called after the bolt has failed a tuple. */
   boltFail?(info: BoltFailInfo): void;
 }

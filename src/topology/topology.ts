@@ -34,6 +34,7 @@ export interface TopologyDescription {
 
 /** A checked topology, as `createTopology` returns it. */
 export interface StormTopology {
+  /** The components, streams and groupings as plain data, with the warnings of `createTopology`. */
   readonly description: TopologyDescription;
   /** Makes a component for one more task. It never returns the same object twice if the component has more than one task. */
   makeComponent(componentId: string): AnyComponent;
@@ -45,7 +46,9 @@ export interface StormTopology {
 export interface TopologyDefinition {
   /** It has letters, digits, spaces, `_` and `-`. */
   readonly name: string;
+  /** The topology's conf: a `Config` or a plain object. A key that is not set keeps its default. */
   readonly conf?: ConfLike;
+  /** The result of `createTopology`, or of Trident's `build`. */
   readonly topology: StormTopology;
 }
 

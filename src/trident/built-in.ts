@@ -10,9 +10,11 @@ import type { TridentTuple } from "./trident-tuple.ts";
  * new TridentTopology().newStream("lines", new FileBatchSpout("texts")).aggregate(["line"], new Count(), ["count"]);
  */
 export class Count implements CombinerAggregator<number> {
+  /** Returns 1 for each tuple. */
   init(): number {
     return 1;
   }
+  /** Adds two partial results. */
   combine(first: number, second: number): number {
     return first + second;
   }
@@ -29,6 +31,7 @@ export class Count implements CombinerAggregator<number> {
  * new TridentTopology().newStream("numbers", numbers).aggregate(["number"], new Sum(), ["sum"]);
  */
 export class Sum extends Count {
+  /** Returns the tuple's first value. Throws SL-TUPLE-TYPE if it is not a number. */
   override init(tuple?: TridentTuple): number {
     return tuple?.getNumber(0) ?? 0;
   }
@@ -41,6 +44,7 @@ export class Sum extends Count {
  * new TridentTopology().newStream("lines", new FileBatchSpout("texts")).each(["line"], new FilterNull());
  */
 export class FilterNull implements Filter {
+  /** Returns false if any input field is null. */
   isKeep(tuple: TridentTuple): boolean {
     return tuple.values.every((value) => value !== null);
   }
@@ -55,9 +59,11 @@ export class FilterNull implements Filter {
  * topology.newDRPCStream("count-of").stateQuery(counts, ["args"], new MapGet(), ["count"]).project(["count"]);
  */
 export class MapGet {
+  /** Looks up all keys of a batch at once. The input fields of a tuple are its key. */
   async batchRetrieve(state: ReadOnlyMapState<unknown>, tuples: readonly TridentTuple[]): Promise<readonly unknown[]> {
     return state.multiGet(tuples.map(({ values }) => values));
   }
+  /** Emits the value that was found, or null. */
   execute(_tuple: TridentTuple, value: unknown, collector: TridentCollector): void {
     collector.emit([value ?? null]);
   }

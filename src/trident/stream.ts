@@ -27,10 +27,12 @@ import type { TridentTuple } from "./trident-tuple.ts";
 
 /** A state that `stateQuery` can read. */
 export class StaticState<S = unknown> {
+  /** @internal */
   readonly node: PersistedState;
   /** Exists only for the compiler. */
   declare readonly state?: S;
 
+  /** @internal */
   constructor(node: PersistedState) {
     this.node = node;
   }
@@ -40,7 +42,11 @@ export class StaticState<S = unknown> {
 export class TridentState<S = unknown, F extends string = string> extends StaticState<S> {
   private readonly values: Flow;
 
-  /** `values`: the stream of its new values. */
+  /**
+   * `values`: the stream of its new values.
+   *
+   * @internal
+   */
   constructor(node: PersistedState, values: Flow) {
     super(node);
     this.values = values;
@@ -51,6 +57,7 @@ export class TridentState<S = unknown, F extends string = string> extends Static
     return new Stream<F>(this.values);
   }
 
+  /** Sets the number of executors that hold the state. Each has a part of the keys. Default: 1. */
   parallelismHint(executors: number): this {
     this.values.node.parallelism = executors;
     return this;
@@ -59,12 +66,15 @@ export class TridentState<S = unknown, F extends string = string> extends Static
 
 /** A stream of batches. Each method returns a new stream, and leaves this one as it is. */
 export class Stream<F extends string = string> {
+  /** @internal */
   readonly flow: Flow;
 
+  /** @internal */
   constructor(flow: Flow) {
     this.flow = flow;
   }
 
+  /** Returns the field names of this stream's tuples. */
   getOutputFields(): readonly string[] {
     return this.flow.node.fields;
   }
@@ -83,6 +93,7 @@ export class Stream<F extends string = string> {
 
   /** With a filter it keeps some tuples; with a function it adds `functionFields` to them. */
   each<I extends F>(inputFields: FieldList<I>, filter: FilterLike): Stream<F>;
+  /** Calls a function with the `inputFields` of each tuple. Each emit makes a tuple with all old fields and `functionFields`. */
   each<I extends F, const O extends string>(
     inputFields: FieldList<I>,
     operation: FunctionLike,
@@ -93,18 +104,33 @@ export class Stream<F extends string = string> {
     return this.apply(inputFields, () => asFunction(operation as FunctionLike), fieldNames(functionFields), true);
   }
 
+  /**
+   * Keeps the tuples for which the filter returns true. The filter sees all fields.
+   *
+   * @example
+   * new TridentTopology().newStream("lines", new FileBatchSpout("texts")).filter((tuple) => tuple.getString(0) !== "");
+   */
   filter(filter: FilterLike): Stream<F> {
     return this.each(this.fields, filter);
   }
 
   /** Replaces each tuple with the returned values. The field names stay the same unless others are given. */
   map(operation: (tuple: TridentTuple) => Values): Stream<F>;
+  /** Replaces each tuple with the returned values, which get the names `outputFields`. */
   map<const O extends string>(operation: (tuple: TridentTuple) => Values, outputFields: FieldList<O>): Stream<O>;
   map(operation: (tuple: TridentTuple) => Values, outputFields: FieldList = this.fields): Stream {
     return this.flatMap((tuple) => [operation(tuple)], outputFields);
   }
 
+  /** Replaces each tuple with any number of tuples. The field names stay the same. */
   flatMap(operation: (tuple: TridentTuple) => Iterable<Values>): Stream<F>;
+  /**
+   * Replaces each tuple with any number of tuples, whose fields are `outputFields`.
+   *
+   * @example
+   * const lines = new TridentTopology().newStream("lines", new FileBatchSpout("texts"));
+   * lines.flatMap((tuple) => tuple.getString(0).split(" ").map((word) => [word]), ["word"]);
+   */
   flatMap<const O extends string>(
     operation: (tuple: TridentTuple) => Iterable<Values>,
     outputFields: FieldList<O>,
@@ -124,6 +150,7 @@ export class Stream<F extends string = string> {
     });
   }
 
+  /** Keeps only these fields of each tuple, in this order. The stream must have them. */
   project<I extends F>(keepFields: FieldList<I>): Stream<I> {
     const names = fieldNames(keepFields);
     const selection = select(this.flow, names);
@@ -135,6 +162,7 @@ export class Stream<F extends string = string> {
     return this.first(([a], [b]) => (a as number) < (b as number), [field]);
   }
 
+  /** Keeps the tuple with the largest value in a field, for each task's part of a batch. */
   maxBy(field: F): Stream<F> {
     return this.first(([a], [b]) => (a as number) > (b as number), [field]);
   }
@@ -162,6 +190,13 @@ export class Stream<F extends string = string> {
     return new ChainedAggregators(this.flow, null, []);
   }
 
+  /**
+   * Groups the tuples with equal values in `fields`, so that the next aggregation gives one result for each group.
+   *
+   * @example
+   * const lines = new TridentTopology().newStream("lines", new FileBatchSpout("texts"));
+   * lines.groupBy(["line"]).persistentAggregate(new MemoryMapStateFactory<number>("counts"), ["line"], new Count(), ["count"]);
+   */
   groupBy<K extends F>(fields: FieldList<K>): GroupedStream<F, K> {
     return new GroupedStream(this.flow, fieldNames(fields) as readonly K[]);
   }
@@ -226,10 +261,12 @@ export class Stream<F extends string = string> {
     return new Stream(follow([this.flow], { fields, make, state: state.node }));
   }
 
+  /** Spreads the tuples over the tasks of the next operation, like a shuffle grouping. */
   shuffle(): Stream<F> {
     return this.repartition({ type: "shuffle" });
   }
 
+  /** Shuffles the tuples among the next operation's tasks in the same worker, or among all if it has none. */
   localOrShuffle(): Stream<F> {
     return this.repartition({ type: "local-or-shuffle" });
   }
@@ -239,6 +276,7 @@ export class Stream<F extends string = string> {
     return this.repartition({ type: "all" });
   }
 
+  /** Sends tuples with equal values in `fields` to the same task, like a fields grouping. */
   partitionBy<K extends F>(fields: FieldList<K>): Stream<F> {
     const names = fieldNames(fields);
     select(this.flow, names);
@@ -302,6 +340,7 @@ export class GroupedStream<F extends string, K extends string> {
   private readonly flow: Flow;
   private readonly groupFields: readonly K[];
 
+  /** @internal */
   constructor(flow: Flow, groupFields: readonly K[]) {
     select(flow, groupFields);
     this.flow = flow;
@@ -317,6 +356,7 @@ export class GroupedStream<F extends string, K extends string> {
     return new Stream(aggregateBatch(this.flow, [specOf(inputFields, aggregator, functionFields)], this.groupFields));
   }
 
+  /** Runs several aggregators over each group of a batch: `chainedAgg().aggregate(…).aggregate(…).chainEnd()`. */
   chainedAgg(): ChainedAggregators<F, K> {
     return new ChainedAggregators(this.flow, this.groupFields, []);
   }
@@ -350,12 +390,14 @@ export class ChainedAggregators<F extends string, K extends string, O extends st
   private readonly groupFields: readonly K[] | null;
   private readonly specs: readonly AggregateSpec[];
 
+  /** @internal */
   constructor(flow: Flow, groupFields: readonly K[] | null, specs: readonly AggregateSpec[]) {
     this.flow = flow;
     this.groupFields = groupFields;
     this.specs = specs;
   }
 
+  /** Adds an aggregator that reads `inputFields`, and whose results are named `functionFields`. */
   aggregate<I extends F, const P extends string>(
     inputFields: FieldList<I>,
     aggregator: AnyAggregator,
@@ -365,6 +407,7 @@ export class ChainedAggregators<F extends string, K extends string, O extends st
     return new ChainedAggregators<F, K, O | P>(this.flow, this.groupFields, specs);
   }
 
+  /** Ends the chain. The stream has the fields of the group, if any, and then the results of all aggregators. */
   chainEnd(): Stream<K | O> {
     return new Stream(aggregateBatch(this.flow, this.specs, this.groupFields));
   }

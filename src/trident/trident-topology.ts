@@ -19,6 +19,7 @@ export type AnySource<M> = ITridentSpout<M> | AnyPartitionedSpout<M> | IRichSpou
 
 /** One side of a join. */
 export interface Joined<F extends string = string> {
+  /** The stream on this side of the join. */
   readonly stream: Stream<F>;
   /** The key's fields, in the same order as on the other side. */
   readonly keyFields: FieldList<F>;

@@ -3,15 +3,18 @@ import { Fields, NamedValues, type Values } from "../topology/index.ts";
 
 /** The fields that an operation asked for, in its order. */
 export class TridentTuple extends NamedValues {
+  /** The values of the operation's input fields, in their order. */
   readonly values: Values;
   private readonly fields: Fields;
 
+  /** @internal */
   constructor(values: Values, fields: Fields) {
     super();
     this.values = values;
     this.fields = fields;
   }
 
+  /** Returns the names of the operation's input fields. */
   getFields(): Fields {
     return this.fields;
   }

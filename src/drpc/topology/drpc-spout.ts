@@ -91,6 +91,7 @@ export class DRPCSpout extends BaseRichSpout {
     else this.sources = [this.source(serviceId, 0, 0, (taking) => new LocalFeed({ ...taking, serviceId }))];
   }
 
+  /** Begins to fetch calls from the DRPC servers. */
   override activate(): void {
     for (const { feed } of this.sources) feed.start();
   }
@@ -112,6 +113,7 @@ export class DRPCSpout extends BaseRichSpout {
     this.collector.emit([request.func_args, encodeReturnInfo(info)], { id: request.request_id, source, toJSON });
   }
 
+  /** Reports the call to its DRPC server as failed. The call is not replayed. */
   override fail(messageId: unknown): void {
     const { id, source } = messageId as { readonly id: string; readonly source: Source };
     source.sender
@@ -121,6 +123,7 @@ export class DRPCSpout extends BaseRichSpout {
       );
   }
 
+  /** Stops fetching calls, and releases the connections. */
   override async close(): Promise<void> {
     for (const { feed } of this.sources) feed.stop();
     for (const { sender } of this.sources) await sender.release();

@@ -40,6 +40,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
   private isOver = false;
   private roomMade: (() => void) | null = null;
 
+  /** `bolt` is the bolt that executes the tuples. */
   constructor(bolt: IRichBolt | IBasicBolt) {
     super(bolt.componentKind === "basic-bolt" ? new BasicBoltExecutor(bolt) : bolt);
   }

@@ -72,6 +72,7 @@ export class LinearDRPCTopologyBuilder {
   private readonly functionName: string;
   private readonly drafts: Draft[] = [];
 
+  /** `functionName` is the name by which DRPC clients call the topology. */
   constructor(functionName: string) {
     this.functionName = functionName;
   }
@@ -137,11 +138,14 @@ export class LinearDRPCTopologyBuilder {
 export class LinearDRPCInputDeclarer {
   private readonly draft: Draft;
 
+  /** @internal */
   constructor(draft: Draft) {
     this.draft = draft;
   }
 
+  /** Sends tuples with equal values in `fields` to the same task. Group by the request's id to get a whole request in one task. */
   fieldsGrouping(fields: FieldList): this;
+  /** Sends the tuples of a named stream with equal values in `fields` to the same task. */
   fieldsGrouping(streamId: string, fields: FieldList): this;
   fieldsGrouping(first: string | FieldList, second?: FieldList): this {
     return this.group((declarer, source) =>
@@ -151,7 +155,9 @@ export class LinearDRPCInputDeclarer {
     );
   }
 
+  /** Divides the tuples with equal values in `fields` between two tasks. */
   partialKeyGrouping(fields: FieldList): this;
+  /** Divides the tuples of a named stream with equal values in `fields` between two tasks. */
   partialKeyGrouping(streamId: string, fields: FieldList): this;
   partialKeyGrouping(first: string | FieldList, second?: FieldList): this {
     return this.group((declarer, source) =>
@@ -161,38 +167,47 @@ export class LinearDRPCInputDeclarer {
     );
   }
 
+  /** Spreads the tuples over the bolt's tasks. Default stream: `default`. */
   shuffleGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.shuffleGrouping(source, streamId));
   }
 
+  /** Shuffles the tuples among the tasks in the sender's worker, or among all if it has none. Default stream: `default`. */
   localOrShuffleGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.localOrShuffleGrouping(source, streamId));
   }
 
+  /** Sends each tuple to a random task. Default stream: `default`. */
   noneGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.noneGrouping(source, streamId));
   }
 
+  /** Sends all tuples to the task with the lowest id. Default stream: `default`. */
   globalGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.globalGrouping(source, streamId));
   }
 
+  /** Sends every tuple to every task. Default stream: `default`. */
   allGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.allGrouping(source, streamId));
   }
 
+  /** Lets the sender choose the task with `emitDirect`. The stream must be declared direct. Default stream: `default`. */
   directGrouping(streamId?: string): this {
     return this.group((declarer, source) => declarer.directGrouping(source, streamId));
   }
 
+  /** Lets your own `CustomStreamGrouping` choose the tasks. Default stream: `default`. */
   customGrouping(grouping: CustomStreamGrouping | (() => CustomStreamGrouping), streamId?: string): this {
     return this.group((declarer, source) => declarer.customGrouping(source, grouping, streamId));
   }
 
+  /** Sets a conf key for this bolt alone. */
   addConfiguration(key: string, value: unknown): this {
     return this.addConfigurations({ [key]: value });
   }
 
+  /** Sets several conf keys for this bolt alone. */
   addConfigurations(conf: ConfLike): this {
     this.draft.conf = { ...this.draft.conf, ...toConf(conf) };
     return this;

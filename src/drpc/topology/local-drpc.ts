@@ -35,6 +35,7 @@ export class LocalDRPC implements Disposable {
   readonly #calls: DRPC;
   #isShutDown = false;
 
+  /** Starts a DRPC service in this process. End it with `shutdown`, or declare it with `using`. */
   constructor(options: LocalDRPCOptions = {}) {
     const requestTimeoutMs = options.requestTimeoutMs ?? defaultTimeoutMs;
     const runtime = options.runtime ?? realRuntime({ name: "local-drpc", self: { command: [] } });
@@ -58,6 +59,7 @@ export class LocalDRPC implements Disposable {
     this.#calls.close();
   }
 
+  /** Calls `shutdown` at the end of a `using` block. */
   [Symbol.dispose](): void {
     this.shutdown();
   }

@@ -39,6 +39,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
     this.pattern = resolve(pattern);
   }
 
+  /** Returns the field names of the spout's tuples. */
   getOutputFields(): FieldList {
     return ["line", "file"];
   }

@@ -14,15 +14,19 @@ import type { TridentCollector } from "../operations.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout, TransactionAttempt } from "./spout.ts";
 
 interface Partitioned {
+  /** Returns the field names of the spout's tuples. */
   getOutputFields(): FieldList;
   /** Returns the names of all current partitions. New ones may appear later. */
   getPartitions(): MaybeAsync<readonly string[]>;
+  /** Prepares a task that emits, once, before its first batch. */
   open?(conf: Conf, context: TopologyContext): MaybeAsync;
+  /** Releases what `open` has opened. A killed worker never calls it. */
   close?(): MaybeAsync;
 }
 
 /** A source that can replay a batch with the same tuples. `M`: its metadata of a batch, which must be JSON data. */
 export interface IPartitionedTridentSpout<M> extends Partitioned {
+  /** Marks the spout as transactional and partitioned, for `newStream`. */
   readonly componentKind: "partitioned-trident-spout";
   /** `previous`: the partition's metadata of the batch before. Null: there is none. */
   emitPartitionBatchNew(
@@ -42,7 +46,12 @@ export interface IPartitionedTridentSpout<M> extends Partitioned {
 
 /** A source whose replayed batch may have other tuples, as long as it begins where the batch before it ended. */
 export interface IOpaquePartitionedTridentSpout<M> extends Partitioned {
+  /** Marks the spout as opaque and partitioned, for `newStream`. */
   readonly componentKind: "opaque-partitioned-trident-spout";
+  /**
+   * Emits a partition's next tuples, and returns metadata that says where they end. `previous` is the metadata of the batch before, or
+   * null if there is none.
+   */
   emitPartitionBatch(
     transaction: TransactionAttempt,
     collector: TridentCollector,

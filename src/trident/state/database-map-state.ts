@@ -18,6 +18,7 @@ const rememberedMax = 10_000;
  * new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
  */
 export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
+  /** The guarantee that the constructor was given. Default: `opaque`. */
   readonly guarantee: Guarantee;
   private readonly database: string;
   private readonly name: string;

@@ -25,13 +25,16 @@ class Memory<T> extends MemoryStore<T> implements Backing<T> {
  * new MemoryMapStateFactory<number>("counts");
  */
 export class MemoryMapStateFactory<T> implements StateFactory<MapState<T>> {
+  /** The state is opaque: a replayed batch does not count twice, even if it has other tuples. */
   readonly guarantee = "opaque";
   private readonly name: string;
 
+  /** `name` is the name under which the topology's results show the state. */
   constructor(name: string) {
     this.name = name;
   }
 
+  /** Makes the state of one task, and publishes its contents under the factory's name. */
   makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const { name, guarantee } = this;
     const backing = new Memory<T>();

@@ -11,7 +11,9 @@ import type { TridentTuple } from "../trident-tuple.ts";
 export interface State {
   /** Updates until `commit` belong to this transaction. */
   beginCommit(txid: number): MaybeAsync;
+  /** Ends the transaction that `beginCommit` has begun. A replay may commit the same `txid` again. */
   commit(txid: number): MaybeAsync;
+  /** Releases the state's resources. A killed worker never calls it. */
   close?(): MaybeAsync;
 }
 
@@ -23,7 +25,9 @@ export type Guarantee = "transactional" | "opaque" | "none";
 
 /** Makes the state of each task. A task has the keys that the grouping sends to it. */
 export interface StateFactory<S> {
+  /** The kind of spout that the state needs so that each tuple counts once. */
   readonly guarantee: Guarantee;
+  /** Makes the state of one task. `context.thisTaskIndex` is what Storm passes as `partitionIndex`. */
   makeState(conf: Conf, context: TopologyContext): MaybeAsync<S>;
 }
 
@@ -48,11 +52,14 @@ export interface MapState<T> extends State, ReadOnlyMapState<T> {
 
 /** For `partitionPersist`: applies a batch to the state. What it emits becomes the state's stream of new values. */
 export interface StateUpdater<S> extends Operation {
+  /** Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`. */
   updateState(state: S, tuples: readonly TridentTuple[], collector: TridentCollector): MaybeAsync;
 }
 
 /** For `stateQuery`: returns one answer for each tuple, and emits values for it. */
 export interface QueryFunction<S, T> extends Operation {
+  /** Looks up all tuples of a batch at once. It must return one result for each tuple, in their order. */
   batchRetrieve(state: S, tuples: readonly TridentTuple[]): MaybeAsync<readonly T[]>;
+  /** Emits the output fields for one tuple and its result. */
   execute(tuple: TridentTuple, result: T, collector: TridentCollector): void;
 }

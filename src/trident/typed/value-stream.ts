@@ -38,6 +38,7 @@ export class StreamBuilder {
     );
   }
 
+  /** Checks the streams and returns the topology, like `TridentTopology.build`. */
   build(): StormTopology {
     return this.topology.build();
   }
@@ -49,20 +50,24 @@ export class ValueStream<T> {
   readonly stream: Stream<"value">;
   private readonly topology: TridentTopology;
 
+  /** @internal */
   constructor(topology: TridentTopology, stream: Stream<"value">) {
     this.topology = topology;
     this.stream = stream;
   }
 
+  /** Replaces each value with the result of `change`. */
   map<R>(change: (value: T) => R): ValueStream<R> {
     return this.flatMap((value) => [change(value)]);
   }
 
+  /** Replaces each value with all values that `change` returns, which may be none. */
   flatMap<R>(change: (value: T) => Iterable<R>): ValueStream<R> {
     const changed = this.stream.flatMap((tuple) => Array.from(change(tuple.getValue(0) as T), (value) => [value]));
     return new ValueStream<R>(this.topology, changed);
   }
 
+  /** Keeps the values for which `isKept` returns true. */
   filter(isKept: (value: T) => boolean): ValueStream<T> {
     return new ValueStream<T>(
       this.topology,
@@ -78,15 +83,18 @@ export class ValueStream<T> {
     );
   }
 
+  /** Merges this stream with others of the same type. Duplicates stay. */
   union(...others: readonly ValueStream<T>[]): ValueStream<T> {
     return new ValueStream<T>(this.topology, this.topology.merge(this.stream, ...others.map(({ stream }) => stream)));
   }
 
+  /** Turns each value into a pair `[key, value]`, for operations by key. */
   mapToPair<K, V>(pairOf: (value: T) => Pair<K, V>): PairStream<K, V> {
     const pairs = this.stream.map((tuple) => pairOf(tuple.getValue(0) as T), ["key", "value"]);
     return new PairStream<K, V>(this.topology, pairs);
   }
 
+  /** Pairs each value with the key that `keyOf` computes from it. */
   keyBy<K>(keyOf: (value: T) => K): PairStream<K, T> {
     return this.mapToPair((value) => [keyOf(value), value]);
   }
@@ -111,20 +119,24 @@ export class PairStream<K, V> {
   readonly stream: Stream<"key" | "value">;
   private readonly topology: TridentTopology;
 
+  /** @internal */
   constructor(topology: TridentTopology, stream: Stream<"key" | "value">) {
     this.topology = topology;
     this.stream = stream;
   }
 
+  /** Replaces each value with the result of `change`, and keeps its key. */
   mapValues<R>(change: (value: V) => R): PairStream<K, R> {
     return this.with((key, value) => [key, change(value)]);
   }
 
+  /** Keeps the pairs for which `isKept` returns true. */
   filter(isKept: (key: K, value: V) => boolean): PairStream<K, V> {
     const kept = this.stream.filter(({ values: [key, value] }) => isKept(key as K, value as V));
     return new PairStream<K, V>(this.topology, kept);
   }
 
+  /** Calls `look` with each pair, and passes all of them on. */
   peek(look: (key: K, value: V) => void): PairStream<K, V> {
     return this.filter((key, value) => {
       look(key, value);
@@ -146,6 +158,7 @@ export class PairStream<K, V> {
     return new PairStream<K, V>(this.topology, reduced);
   }
 
+  /** Counts the pairs of each key in each batch. `updateStateByKey` can count over all batches. */
   countByKey(): PairStream<K, number> {
     return this.mapValues(() => 1).reduceByKey((first, second) => first + second);
   }
@@ -187,10 +200,15 @@ export class PairStream<K, V> {
     return this.joined(other, "inner", "outer");
   }
 
+  /** Joins like `join`, with null where either stream has no pair. */
   fullOuterJoin<R>(other: PairStream<K, R>): PairStream<K, readonly [V | null, R | null]> {
     return this.joined(other, "outer", "outer");
   }
 
+  /**
+   * Collects the pairs in windows. `length` and `slide` are numbers of pairs, or durations. Default slide: `length`, so each pair is in
+   * one window.
+   */
   window(length: number | Duration, slide: number | Duration = length): WindowedPairStream<K, V> {
     return new WindowedPairStream<K, V>(this.topology, this.stream, { length, slide });
   }
@@ -219,20 +237,24 @@ export class WindowedStream<T> {
   private readonly stream: Stream<"value">;
   private readonly window: TridentWindow;
 
+  /** @internal */
   constructor(topology: TridentTopology, stream: Stream<"value">, window: TridentWindow) {
     this.topology = topology;
     this.stream = stream;
     this.window = window;
   }
 
+  /** Combines the values of each window into one. */
   reduce(combine: (first: T, second: T) => T): ValueStream<T> {
     return this.toList().map((values) => values.reduce(combine));
   }
 
+  /** Emits the number of values in each window. */
   count(): ValueStream<number> {
     return this.toList().map(({ length }) => length);
   }
 
+  /** Emits the values of each window as one list. */
   toList(): ValueStream<readonly T[]> {
     const lists = this.stream.slidingWindow(this.window, openWindows(), ["value"], rowsOf, ["value"]);
     return new ValueStream<readonly (readonly [T])[]>(this.topology, lists).map((rows) => rows.map(([value]) => value));
@@ -245,12 +267,14 @@ export class WindowedPairStream<K, V> {
   private readonly stream: Stream<"key" | "value">;
   private readonly window: TridentWindow;
 
+  /** @internal */
   constructor(topology: TridentTopology, stream: Stream<"key" | "value">, window: TridentWindow) {
     this.topology = topology;
     this.stream = stream;
     this.window = window;
   }
 
+  /** Emits each key of a window with the list of its values. */
   groupByKey(): PairStream<K, readonly V[]> {
     const lists = this.stream.slidingWindow(this.window, openWindows(), ["key", "value"], rowsOf, ["value"]);
     return new ValueStream<readonly Pair<K, V>[]>(this.topology, lists)
@@ -258,10 +282,12 @@ export class WindowedPairStream<K, V> {
       .mapToPair(([key, pairs]) => [key, pairs.map(([, value]) => value)]);
   }
 
+  /** Combines the values of each key in a window into one. */
   reduceByKey(combine: (first: V, second: V) => V): PairStream<K, V> {
     return this.groupByKey().mapValues((values) => values.reduce(combine));
   }
 
+  /** Emits each key of a window with the number of its pairs. */
   countByKey(): PairStream<K, number> {
     return this.groupByKey().mapValues(({ length }) => length);
   }

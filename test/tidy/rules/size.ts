@@ -9,13 +9,20 @@ const columns = 140;
 
 export const sizeRules: readonly Rule[] = [
   {
-    name: `has at most ${fileLines} lines`,
-    check: ({ text }) => {
-      const lines = text.trimEnd().split("\n").length;
+    name: `has at most ${fileLines} lines besides doc comments`,
+    check: (file) => {
+      const lines = file.text.trimEnd().split("\n").length - countDocCommentLines(file);
       return lines <= fileLines ? [] : [`${lines} lines`];
     },
-    bad: [["src/base/a.ts", "x;\n".repeat(fileLines + 1)]],
-    good: [["src/base/a.ts", "x;\n".repeat(fileLines)]],
+    bad: [
+      ["src/base/a.ts", "x;\n".repeat(fileLines + 1)],
+      ["src/base/a.ts", "/** Text. */ let x;\n".repeat(fileLines + 1)],
+      ["src/base/a.ts", `x = \`\n${"/** Text. */\n".repeat(fileLines)}\`;`],
+    ],
+    good: [
+      ["src/base/a.ts", "x;\n".repeat(fileLines)],
+      ["src/base/a.ts", "/**\n * Text.\n */\nlet x;\n".repeat(fileLines)],
+    ],
   },
   {
     name: `has lines of at most ${columns} characters`,
@@ -43,6 +50,18 @@ export const sizeRules: readonly Rule[] = [
     ],
   },
 ];
+
+/** Counts the lines that hold nothing but a doc comment, so that documenting a class never forces it to be split. */
+function countDocCommentLines({ text, tree }: SourceFile): number {
+  const lines = new Map<number, number>();
+  walk(tree, (node) => {
+    for (const { pos, end } of ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc)) {
+      const before = text.slice(text.lastIndexOf("\n", pos) + 1, pos);
+      if (before.trim() === "" && text[end] === "\n") lines.set(pos, text.slice(pos, end).split("\n").length);
+    }
+  });
+  return [...lines.values()].reduce((sum, count) => sum + count, 0);
+}
 
 function longFunctions(file: SourceFile): string[] {
   const found: string[] = [];
