@@ -6,6 +6,9 @@ export const defaultStreamId = "default";
 /** A type that maps each stream id to the union of its field names. */
 export type StreamFields = Readonly<Record<string, string>>;
 
+/** The same streams as one object type. The `& {}` makes an editor show `{ default: "word" }` instead of the types that built it. */
+type Flatten<S extends StreamFields> = { -readonly [Id in keyof S]: S[Id] } & {};
+
 export interface StreamSpec {
   readonly fields: readonly string[];
   /** Only a direct stream works with `emitDirect`, and only a direct grouping may subscribe to it. */
@@ -18,29 +21,50 @@ export interface StreamSpec {
  * @example
  * const isTick = (tuple: Tuple) => tuple.getSourceStreamId() === Constants.SYSTEM_TICK_STREAM_ID;
  */
-export const Constants = { SYSTEM_COMPONENT_ID: "__system", SYSTEM_TICK_STREAM_ID: "__tick" } as const;
+export const Constants = {
+  /** The source component of a tick tuple. */
+  SYSTEM_COMPONENT_ID: "__system",
+  /** The stream of tick tuples. They come if `topology.tick.tuple.freq.secs` is set. */
+  SYSTEM_TICK_STREAM_ID: "__tick",
+} as const;
 
 /**
  * Declares the streams that a component emits. Each call returns the declarer. An author who returns it from `declareOutputFields` lets the
  * compiler check every grouping on the component's handle.
  */
-export interface OutputFieldsDeclarer<S extends StreamFields = Record<never, never>> {
+export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<never, never>>> {
   /** Never set. It only carries `S` for the compiler. */
   readonly streamFields?: S;
-  declare<const F extends string>(fields: FieldList<F>): OutputFieldsDeclarer<S & Readonly<Record<"default", F>>>;
+  /**
+   * Declares the fields of the `default` stream, like Storm's `declare`. Each emit must give one value for each field, in this order.
+   * `createTopology` throws SL-STREAM-DECLARED if a stream is declared twice.
+   *
+   * @example
+   * const declareOutputFields = (declarer: OutputFieldsDeclarer) => declarer.declare(["word", "count"]);
+   */
+  declare<const F extends string>(fields: FieldList<F>): OutputFieldsDeclarer<Flatten<S & Record<"default", F>>>;
+  /** Declares the `default` stream. If `direct` is true, it takes only `emitDirect` and direct groupings. */
   declare<const F extends string>(
     direct: boolean,
     fields: FieldList<F>,
-  ): OutputFieldsDeclarer<S & Readonly<Record<"default", F>>>;
+  ): OutputFieldsDeclarer<Flatten<S & Record<"default", F>>>;
+  /**
+   * Declares a named stream and its fields, like Storm's `declareStream`. Emits and groupings name it by `streamId`. `createTopology`
+   * throws SL-STREAM-DECLARED if a stream is declared twice.
+   *
+   * @example
+   * const declareOutputFields = (declarer: OutputFieldsDeclarer) => declarer.declare(["word"]).declareStream("errors", ["line"]);
+   */
   declareStream<const Id extends string, const F extends string>(
     streamId: Id,
     fields: FieldList<F>,
-  ): OutputFieldsDeclarer<S & Readonly<Record<Id, F>>>;
+  ): OutputFieldsDeclarer<Flatten<S & Record<Id, F>>>;
+  /** Declares a named stream. If `direct` is true, it takes only `emitDirect` and direct groupings. */
   declareStream<const Id extends string, const F extends string>(
     streamId: Id,
     direct: boolean,
     fields: FieldList<F>,
-  ): OutputFieldsDeclarer<S & Readonly<Record<Id, F>>>;
+  ): OutputFieldsDeclarer<Flatten<S & Record<Id, F>>>;
 }
 
 /**
@@ -48,13 +72,14 @@ export interface OutputFieldsDeclarer<S extends StreamFields = Record<never, nev
  * exists at run time.
  */
 export interface AlsoEmits<S extends StreamFields> {
+  /** The field names of the further streams, for the compiler. */
   readonly alsoEmits: S;
 }
 
 /** The field names by stream of a component class. They may be any names if its `declareOutputFields` returns nothing. */
 export type StreamsOf<C> = C extends { declareOutputFields(declarer: never): OutputFieldsDeclarer<infer S> }
   ? C extends AlsoEmits<infer More>
-    ? S & More
+    ? Flatten<S & More>
     : S
   : StreamFields;
 

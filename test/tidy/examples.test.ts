@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import { it } from "node:test";
 import ts from "typescript";
 import { repositoryRoot } from "../kit/index.ts";
+import { listPublished } from "./published-api.ts";
 
 interface Exported {
   readonly name: string;
@@ -21,8 +22,39 @@ const options: ts.CompilerOptions = {
   noEmit: true,
 };
 
+/** The signature in a hover, without its comment, fits three lines of 80 characters. */
+const hoverLengthMax = 240;
+const wordCount = `
+import { BaseBasicBolt, BaseRichSpout, type OutputFieldsDeclarer, TopologyBuilder } from "./topology/index.ts";
+declare class Lines extends BaseRichSpout { open(): void; nextTuple(): void; declareOutputFields: typeof declareLine; }
+const declareLine = (declarer: OutputFieldsDeclarer) => declarer.declare(["line"]);
+class Split extends BaseBasicBolt {
+  override declareOutputFields(declarer: OutputFieldsDeclarer) { return declarer.declare(["word"]); }
+  execute() {}
+}
+class Count extends BaseBasicBolt {
+  override declareOutputFields(declarer: OutputFieldsDeclarer) { return declarer.declare(["word", "count"]); }
+  execute() {}
+}
+const builder = new TopologyBuilder();
+const lines = builder.setSpout("lines", new Lines());
+const split = builder.setBolt("split", new Split()).shuffleGrouping(lines);
+builder.setBolt("count", new Count()).fieldsGrouping(split, ["word"]).partialKeyGrouping(split, ["word"]).allGrouping(lines);
+`;
+
+const program = ts.createProgram(entries, options);
+const published = listPublished(program, entries);
+
+it("has a doc comment on every published class, function, type, member and option", () => {
+  assert.ok(published.length > 600);
+  const gaps = published.filter(({ documentation }) => documentation === "");
+  assert.deepEqual(
+    gaps.map(({ path, line, name }) => `${path}:${line}: ${name}`),
+    [],
+  );
+});
+
 it("shows a compiled example with everything that the packages export", () => {
-  const program = ts.createProgram(entries, options);
   const all = entries.flatMap((entry) => exportsOf(program, entry));
   const values = all.filter(({ isValue }) => isValue);
   assert.ok(values.length > 40);
@@ -31,11 +63,38 @@ it("shows a compiled example with everything that the packages export", () => {
     bare.map(({ name }) => name),
     [],
   );
-  const files = values.map(({ name, entry, example }): [string, string] => [
-    join(entry, "..", `example-${name}.ts`),
-    `${importsFor(example, entry, all)}${example}\nexport {};\n`,
-  ]);
+  const files = published.flatMap(({ name, entryPoint, examples }) =>
+    examples.map((example, index): [string, string] => [
+      join(entryPoint, "..", `example-${name}-${index}.ts`),
+      `${importsFor(example, entryPoint, all)}${example}\nexport {};\n`,
+    ]),
+  );
+  assert.ok(files.length > values.length);
   assert.deepEqual(mistakesIn(new Map(files), program), []);
+});
+
+it("shows short hovers with plain field names in a word count", () => {
+  const path = join(repositoryRoot, "src", "example-hover.ts");
+  const service = ts.createLanguageService({
+    ...ts.sys,
+    useCaseSensitiveFileNames: () => true,
+    getCompilationSettings: () => ({ ...options, types: [] }),
+    getScriptFileNames: () => [path],
+    getScriptVersion: () => "1",
+    getDefaultLibFileName: ts.getDefaultLibFilePath,
+    getScriptSnapshot: (name) =>
+      ts.ScriptSnapshot.fromString(name === path ? wordCount : (ts.sys.readFile(name) ?? "")),
+  });
+  const calls = [...wordCount.matchAll(/(?<=\.)\w+(?=\()/g)];
+  assert.equal(calls.length, 10);
+  for (const { 0: name, index } of calls) {
+    const info = service.getQuickInfoAtPosition(path, index);
+    const hover = ts.displayPartsToString(info?.displayParts).replaceAll(/\s+/g, " ");
+    assert.ok(hover.length <= hoverLengthMax, `${hover.length} characters: ${hover}`);
+    assert.doesNotMatch(hover, /Record<|Flatten<| & /);
+    assert.match(hover, name.startsWith("set") ? /Declarer<\{ default: "/ : /"word"|"line"/);
+    assert.notEqual(ts.displayPartsToString(info?.documentation), "", name);
+  }
 });
 
 function exportsOf(program: ts.Program, entry: string): Exported[] {
@@ -72,7 +131,9 @@ function mistakesIn(files: ReadonlyMap<string, string>, before: ts.Program): str
   host.readFile = (path) => files.get(path) ?? readFile(path);
   host.getSourceFile = (path, ...rest) => {
     const text = files.get(path);
-    return text === undefined ? getSourceFile(path, ...rest) : ts.createSourceFile(path, text, ts.ScriptTarget.ESNext);
+    return text === undefined
+      ? (before.getSourceFile(path) ?? getSourceFile(path, ...rest))
+      : ts.createSourceFile(path, text, ts.ScriptTarget.ESNext);
   };
   const program = ts.createProgram([...files.keys()], options, host, before);
   return [...files.keys()].flatMap((path) =>
