@@ -7,6 +7,7 @@ import { commandTable, errorCodesIn, globalOptionSpecs } from "../src/cli/index.
 import { features } from "../src/code/index.ts";
 import { knownKeys } from "../src/conf/index.ts";
 import { languages } from "../src/language/index.ts";
+import { writeApiReference } from "./api-reference.ts";
 import { commandsPage } from "./commands-page.ts";
 import { dashboardPage } from "./dashboard-page.ts";
 import { enginesPage } from "./engines-page.ts";
@@ -23,3 +24,4 @@ for (const language of languages) {
   writeFileSync(join(docs, `errors.${ending}`), errorsPage(errorCodesIn(language), language));
   writeFileSync(join(docs, `commands.${ending}`), commandsPage(commandTable, globalOptionSpecs, language));
 }
+await writeApiReference(join(docs, "api"));
