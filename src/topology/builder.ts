@@ -222,7 +222,7 @@ class ComponentDeclarer<S extends StreamFields> implements ComponentHandle<S> {
   }
 
   /**
-   * Sets a conf key for this component alone. As in Storm, some keys count only for the whole topology, such as `topology.workers`.
+   * Sets a conf key for this component alone. Some keys count only for the whole topology, such as `topology.workers`.
    * `createTopology` throws SL-CONF-VALUE if the value is not permitted.
    *
    * @example
